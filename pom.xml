@@ -40,6 +40,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <kryo.version>5.7.1</kryo.version>
     <jctools.version>4.0.7</jctools.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.5.9</json-schema.version>
@@ -202,6 +203,12 @@
         <version>${accp.version}</version>
         <classifier>linux-aarch_64</classifier>
         <scope>runtime</scope>
+      </dependency>
+      <dependency>
+        <!-- Stores a replica's objects for the flight recorder, so that the core needs no code for that. -->
+        <groupId>com.esotericsoftware</groupId>
+        <artifactId>kryo</artifactId>
+        <version>${kryo.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

@@ -119,8 +119,10 @@ class RecordedNodesTest {
             Replay.Result result = Replay.run(segment, (number, text) -> all.add(text));
             assertThat(result.difference()).isEmpty();
             // The newest segment may have only just begun.
-            assertThat(result.steps()).isPositive();
-            assertThat(Files.size(segment.resolve("steps"))).isLessThan(SEGMENT_BYTES * 3);
+            assertThat(result.steps()).isGreaterThanOrEqualTo(segment.equals(segments.get(SEGMENTS - 1)) ? 0 : 1);
+            ByteBuffer frames = ByteBuffer.wrap(Files.readAllBytes(segment.resolve("steps")));
+            long imageBytes = frames.getInt(0);
+            assertThat(frames.limit() - imageBytes).isLessThan(SEGMENT_BYTES * 3);
         }
         assertThat(all).anyMatch(text -> TOGETHER.matcher(text).find());
         // The replay describes each step, and stops when the callback returns false.
@@ -131,7 +133,7 @@ class RecordedNodesTest {
         });
         assertThat(stopped.steps()).isEqualTo(5);
         assertThat(lines).hasSize(5);
-        assertThat(lines.get(0)).contains("journal entries").contains("-> view ");
+        assertThat(lines.get(0)).contains("-> view ");
         stopsWithin(3);
         stopsWithin(replay(segments.get(0)).steps() + 1);
 
@@ -211,9 +213,9 @@ class RecordedNodesTest {
         return starts.get(index + 1) - starts.get(index);
     }
 
-    /** A new replica loses its timers, so a flood must not cause new replicas at any rate. */
+    /** The replica waits while a segment begins, so a flood must not cause segments at any rate. */
     @Test
-    void aSegmentThatFillsTooSoonEndsWithoutANewReplica() throws Exception {
+    void aSegmentThatFillsTooSoonEndsAndNoOtherBegins() throws Exception {
         try (Node alice = LocalNodes.start(recorded(Duration.ofHours(1)));
                 Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, LocalNodes.bootnodes(alice)))) {
             int sent = 0;

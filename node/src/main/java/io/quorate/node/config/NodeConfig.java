@@ -81,7 +81,7 @@ public record NodeConfig(
      *
      * @param directory on the same file system as the base path
      * @param segmentBytes size of the recorded steps after which a new segment begins
-     * @param leastAge minimum age of a segment before the next begins, because each new segment needs a new replica
+     * @param leastAge minimum age of a segment before the next begins, because each beginning pauses the replica
      * @param segments number of segments to keep; the oldest is deleted
      */
     public record Recorder(Path directory, long segmentBytes, Duration leastAge, int segments) {

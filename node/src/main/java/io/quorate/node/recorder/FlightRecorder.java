@@ -1,41 +1,32 @@
 package io.quorate.node.recorder;
 
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
-import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.storage.RocksBlockStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Records all inputs of a node's replica, so that {@code quorate replay} can repeat the run. Used only by the replica's
- * thread once that runs. Never fails or blocks the replica: if the disk is too slow, the segment ends and another
+ * thread once that runs. Never fails or changes the replica: if the disk is too slow, the segment ends and another
  * begins later.
  *
- * <p>A segment must contain everything that a replica is created from, so each segment begins with a new replica: see
- * {@link RecordedReplica}.
+ * <p>A segment begins with a checkpoint of the store and a {@link ReplicaImage}, so it can be replayed alone.
  */
 public final class FlightRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.recorder");
@@ -52,8 +43,7 @@ public final class FlightRecorder implements AutoCloseable {
     private final SegmentDirectories segments;
     private final Genesis genesis;
     private final RocksBlockStore store;
-    private final Map<PeerId, Input> connected = new LinkedHashMap<>();
-    private PortRecorder portRecorder = new PortRecorder();
+    private final PortRecorder portRecorder = new PortRecorder();
     private Optional<SegmentWriter> segment = Optional.empty();
     private long written;
     private Optional<Path> directory = Optional.empty();
@@ -82,45 +72,49 @@ public final class FlightRecorder implements AutoCloseable {
         return new FlightRecorder(config, SegmentDirectories.open(config, base), genesis, store);
     }
 
+    /** The ports for the replica, wrapped to record its calls. */
+    ReplicaPorts wrap(ReplicaPorts ports) {
+        return portRecorder.wrap(ports);
+    }
+
     /**
-     * Begins a segment with a checkpoint of the store. Returns the ports for the new replica, wrapped to record its
-     * calls.
+     * Begins a segment between two steps.
      *
-     * @param recovered supplies the journal entries that the replica recovers: from disk, or from the previous replica
+     * @param images makes the replica's image; empty if it is too long
      */
-    ReplicaPorts begin(ReplicaConfig replica, ReplicaPorts replicaPorts, Consumer<Consumer<Entry>> recovered) {
+    void begin(BlockTime now, SegmentHead head, Supplier<Optional<byte[]>> images) {
         segment.ifPresent(SegmentWriter::end);
         segment = Optional.empty();
         written = 0;
         segmentStart = Optional.empty();
         resumeAt = Optional.empty();
-        portRecorder = new PortRecorder();
+        portRecorder.clear();
         prepared = false;
         long started = System.nanoTime();
         try {
+            Optional<byte[]> image = images.get();
+            if (image.isEmpty()) {
+                LOG.warn(
+                        "the node holds too many blocks and transactions: recording pauses for {} s",
+                        PAUSE.toSeconds());
+                pauseUntil(now.plus(PAUSE));
+                return;
+            }
             Path directory = segments.next();
             this.directory = Optional.of(directory);
             store.checkpoint(directory.resolve(Recording.BASE));
             Files.write(directory.resolve(Recording.GENESIS), GenesisFile.write(genesis));
-            Files.write(
-                    directory.resolve(Recording.HEAD),
-                    new SegmentHead(
-                                    replica,
-                                    replicaPorts.keys().held().stream()
-                                            .map(Signer::publicKey)
-                                            .toList(),
-                                    replicaPorts.account().map(Signer::publicKey))
-                            .toJson());
-            segment = Optional.of(new SegmentWriter(directory.resolve(Recording.STEPS), segments::prune));
+            Files.write(directory.resolve(Recording.HEAD), head.toJson());
+            SegmentWriter writer = new SegmentWriter(directory.resolve(Recording.STEPS), segments::prune);
+            segment = Optional.of(writer);
+            // If writing has failed already, the first step notices.
+            var unused = writer.offer(image.get());
             LOG.info("recording to {}, started in {} ms", directory, (System.nanoTime() - started) / 1_000_000);
         } catch (IOException e) {
             giveUp(FileErrors.reason(e));
-        } catch (UncheckedIOException e) {
-            giveUp(String.valueOf(e.getMessage()));
-        } catch (StorageException e) {
+        } catch (RuntimeException e) {
             giveUp(String.valueOf(e.getMessage()));
         }
-        return portRecorder.wrap(replicaPorts, recovered);
     }
 
     private void giveUp(String reason) {
@@ -132,7 +126,7 @@ public final class FlightRecorder implements AutoCloseable {
 
     /** Records a successful step. */
     void reached(BlockTime time, List<Input> inputs, List<Timer> timers, Replica replica) {
-        inputs.forEach(this::notePeers);
+
         if (segment.isPresent()) {
             StepDigest stepDigest = StepDigest.of(replica.snapshot(), portRecorder.effects());
             write(new RecordedStep.Fed(time, inputs, timers), new RecordedStep.End.Reached(stepDigest));
@@ -154,14 +148,6 @@ public final class FlightRecorder implements AutoCloseable {
             SegmentDirectories.markFailed(segment);
         } catch (IOException e) {
             LOG.warn("cannot mark segment {} as failed: {}", segment, FileErrors.reason(e));
-        }
-    }
-
-    private void notePeers(Input input) {
-        if (input instanceof Input.Connected peer) {
-            connected.put(peer.peer(), input);
-        } else if (input instanceof Input.Disconnected peer) {
-            connected.remove(peer.peer());
         }
     }
 
@@ -203,24 +189,19 @@ public final class FlightRecorder implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether the segment is full, so that the caller must create a new replica and call {@link #begin}.
-     *
-     * @param keepReplica true if the replica has stopped signing or reached the halt height, which a new one would
-     *     forget
-     */
-    boolean wantsNewReplica(BlockTime now, boolean keepReplica) {
+    /** Whether the caller must call {@link #begin} now. */
+    boolean wantsNewSegment(BlockTime now) {
         if (disabled || (segment.isPresent() && written < config.segmentBytes())) {
             return false;
         }
         if (segment.isEmpty()) {
-            return !keepReplica && isPauseOver(now);
+            return isPauseOver(now);
         }
-        // A new replica restarts its timers and counters, so floods by a peer must not cause new ones more often.
+        // The replica waits while a segment begins, so floods by a peer must not cause that more often.
         BlockTime due = segmentStart.orElse(now).plus(config.leastAge());
-        if (keepReplica || due.isAfter(now)) {
+        if (due.isAfter(now)) {
             LOG.info("the recorded segment is full; the next begins later");
-            pauseUntil(BlockTime.max(due, now));
+            pauseUntil(due);
             return false;
         }
         pause = PAUSE;
@@ -238,11 +219,6 @@ public final class FlightRecorder implements AutoCloseable {
             return false;
         }
         return !disabled;
-    }
-
-    /** The current connections. A new replica gets them as its first inputs. */
-    Collection<Input> connections() {
-        return List.copyOf(connected.values());
     }
 
     /** Ends the segment and waits until its steps are written. */

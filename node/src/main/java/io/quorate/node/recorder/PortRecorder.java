@@ -33,13 +33,13 @@ final class PortRecorder {
     private Optional<Message> encoded = Optional.empty();
     private int encodedHash;
 
-    /** Wraps the ports to record them. The journal recovers its entries from {@code recover}. */
-    ReplicaPorts wrap(ReplicaPorts replicaPorts, Consumer<Consumer<Entry>> recover) {
+    /** Wraps the ports to record them. */
+    ReplicaPorts wrap(ReplicaPorts replicaPorts) {
         return new ReplicaPorts(
                 network(replicaPorts.network()),
                 timers(replicaPorts.timers()),
                 replicaPorts.store(),
-                journal(replicaPorts.journal(), recover),
+                journal(replicaPorts.journal()),
                 replicaPorts.application(),
                 keys(replicaPorts.keys()),
                 replicaPorts.account().map(this::signer),
@@ -133,7 +133,8 @@ final class PortRecorder {
         };
     }
 
-    private Signer signer(Signer signer) {
+    /** Wraps a signer to record its signatures. */
+    Signer signer(Signer signer) {
         return Signer.of(signer.publicKey(), message -> {
             addEffect(Arrays.hashCode(message));
             Signature signature = signer.sign(message);
@@ -142,12 +143,12 @@ final class PortRecorder {
         });
     }
 
-    private SigningJournal journal(SigningJournal journal, Consumer<Consumer<Entry>> recover) {
+    private SigningJournal journal(SigningJournal journal) {
         return new SigningJournal() {
             @Override
             public void recover(Consumer<Entry> reader) {
                 List<Entry> read = new ArrayList<>();
-                recover.accept(entry -> {
+                journal.recover(entry -> {
                     read.add(entry);
                     reader.accept(entry);
                 });

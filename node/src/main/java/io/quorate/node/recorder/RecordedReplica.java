@@ -3,63 +3,36 @@ package io.quorate.node.recorder;
 import io.quorate.node.runtime.core.ReplicaSteps;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Input;
-import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
-import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * A replica whose steps a {@link FlightRecorder} records.
- *
- * <p>A segment must contain everything that a replica is created from. A replica's whole state cannot be stored, so each
- * segment begins with a new replica, which continues where the last one stopped. It starts as after a restart, from the
- * entries that the signing journal needs, but gets the connections and the pending transactions.
- */
+/** A replica whose steps a {@link FlightRecorder} records. It behaves exactly as one that is not recorded. */
 public final class RecordedReplica implements ReplicaSteps {
-    /** Maximum number of pending transactions that a new replica gets in one step. */
-    private static final int HANDOVER = 512;
-
-    private static final int HANDOVER_BYTES = 4 << 20;
-
     private final FlightRecorder recorder;
-    private final ReplicaConfig config;
-    private final ReplicaPorts replicaPorts;
-    private final Verifier verifier;
-    private final Runnable onReplacement;
+    private final ReplicaPorts ports;
+    private final ReplicaImage images;
+    private final Replica replica;
     private final List<Input> received = new ArrayList<>();
     private final List<Timer> fired = new ArrayList<>();
-    private Replica replica;
 
-    /**
-     * Creates a replica and begins the first segment.
-     *
-     * @param onReplacement called before a new replica is created; must forget the timers and certificates of the last
-     */
+    /** Creates a replica and begins the first segment. */
     public RecordedReplica(
-            FlightRecorder recorder,
-            ReplicaConfig config,
-            ReplicaPorts replicaPorts,
-            Verifier verifier,
-            Runnable onReplacement) {
+            FlightRecorder recorder, ReplicaConfig config, ReplicaPorts replicaPorts, Verifier verifier) {
         this.recorder = recorder;
-        this.config = config;
-        this.replicaPorts = replicaPorts;
-        this.verifier = verifier;
-        this.onReplacement = onReplacement;
-        this.replica = create(config, replicaPorts.journal()::recover);
-    }
-
-    private Replica create(ReplicaConfig with, Consumer<Consumer<Entry>> recovered) {
-        return new Replica(with, recorder.begin(with, replicaPorts, recovered), verifier);
+        this.ports = recorder.wrap(replicaPorts);
+        this.images = new ReplicaImage(ports, verifier, key -> {
+            throw new IllegalStateException("a node reads no image");
+        });
+        this.replica = new Replica(config, ports, verifier);
+        recorder.begin(BlockTime.EPOCH, SegmentHead.of(ports, false), () -> images.write(replica));
     }
 
     @Override
@@ -69,13 +42,7 @@ public final class RecordedReplica implements ReplicaSteps {
 
     @Override
     public void step(BlockTime time, Consumer<Consumer<Input>> inputs) {
-        perform(time, inputs);
-        if (recorder.wantsNewReplica(time, !replica.isReplaceable())) {
-            replace(time);
-        }
-    }
 
-    private void perform(BlockTime time, Consumer<Consumer<Input>> inputs) {
         record(
                 time,
                 () -> replica.step(
@@ -88,6 +55,9 @@ public final class RecordedReplica implements ReplicaSteps {
                             }
                             current.accept(input);
                         })));
+        if (recorder.wantsNewSegment(time)) {
+            recorder.begin(time, SegmentHead.of(ports, true), () -> images.write(replica));
+        }
     }
 
     private void record(BlockTime time, Runnable step) {
@@ -100,27 +70,6 @@ public final class RecordedReplica implements ReplicaSteps {
         recorder.reached(time, received, fired, replica);
         received.clear();
         fired.clear();
-    }
-
-    private void replace(BlockTime time) {
-        List<Transaction> pending = replica.pending();
-        List<Entry> live = replica.live();
-        onReplacement.run();
-        replica = create(config.resuming(), live::forEach);
-        start(time);
-        perform(time, recorder.connections()::forEach);
-        List<Input> some = new ArrayList<>();
-        long bytes = 0;
-        for (Transaction transaction : pending) {
-            some.add(new Input.Submitted(List.of(Verified.vouchedFor(transaction))));
-            bytes += transaction.size();
-            if (some.size() >= HANDOVER || bytes >= HANDOVER_BYTES) {
-                perform(time, some::forEach);
-                some.clear();
-                bytes = 0;
-            }
-        }
-        perform(time, some::forEach);
     }
 
     @Override

@@ -68,7 +68,7 @@ final class Recording implements AutoCloseable {
         Genesis genesis = GenesisFile.read(directory.resolve(GENESIS));
         SegmentHead head;
         try {
-            head = SegmentHead.fromJson(SmallFile.read(directory.resolve(HEAD), HEAD_BYTES), genesis);
+            head = SegmentHead.fromJson(SmallFile.read(directory.resolve(HEAD), HEAD_BYTES));
         } catch (IllegalArgumentException e) {
             throw new ReplayException(directory.resolve(HEAD) + " cannot be read: " + e.getMessage(), e);
         }
@@ -110,11 +110,22 @@ final class Recording implements AutoCloseable {
         return truncated;
     }
 
-    /**
-     * The next step; {@code sets} are the validator sets that the replica knows before it. Empty at the end of the recording, even in the middle of a step, which is how a killed node leaves
-     * it.
-     */
+    /** The next step, if there is one. {@code sets} are the validator sets that the replica knows before it. */
     Optional<RecordedStep> next(EpochSets sets) throws IOException {
+        try {
+            Optional<RecordedStep> step = nextFrame().map(bytes -> codec.decode(bytes, sets));
+            step.ifPresent(read -> keys.addAll(read.keys()));
+            return step;
+        } catch (IllegalArgumentException e) {
+            throw new ReplayException("the recording is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * The next frame: first the replica's image, then one for each step. Empty at the end of the recording. A killed node
+     * leaves that end in the middle of a frame.
+     */
+    Optional<byte[]> nextFrame() throws IOException {
         if (remaining < SegmentWriter.FRAME_BYTES) {
             truncated = remaining > 0;
             return Optional.empty();
@@ -137,14 +148,10 @@ final class Recording implements AutoCloseable {
             if (SegmentWriter.sum(bytes) != sum) {
                 throw new ReplayException("the checksum of a step is wrong: the recording is damaged");
             }
-            RecordedStep step = codec.decode(bytes, sets);
-            keys.addAll(step.keys());
-            return Optional.of(step);
+            return Optional.of(bytes);
         } catch (EOFException e) {
             truncated = true;
             return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            throw new ReplayException("the recording is damaged: " + e.getMessage(), e);
         }
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays a segment of a {@link FlightRecorder}: feeds the same inputs to a new replica, and compares the result of
+ * Replays a segment of a {@link FlightRecorder}: feeds the same inputs to a copy of the replica, and compares the result of
  * each step. Works on a copy of the segment's checkpoint, so the recording stays unchanged. Needs no keys, because the
  * recording contains the signatures.
  */
@@ -130,15 +130,22 @@ public final class Replay {
                 () -> recording.keys().stream().<Signer>map(RecordedSigner::new).toList(),
                 head.account().map(RecordedSigner::new),
                 new Observer() {});
-        Replica replica = new Replica(
-                head.config(), portRecorder.wrap(replicaPorts, replicaPorts.journal()::recover), recording.verifier());
         long steps = 0;
         String end = "the recording is empty";
+        Optional<byte[]> image = recording.nextFrame();
+        if (image.isEmpty()) {
+            return new Result(steps, end, Optional.empty(), recording.isTruncated());
+        }
+        Replica replica = new ReplicaImage(
+                        portRecorder.wrap(replicaPorts),
+                        recording.verifier(),
+                        key -> portRecorder.signer(new RecordedSigner(key)))
+                .read(image.get());
         for (Optional<RecordedStep> next = recording.next(replica.epochSets());
                 next.isPresent();
                 next = recording.next(replica.epochSets())) {
             RecordedStep recorded = next.get();
-            RecordedStep.End reached = perform(replica, recorded, steps == 0);
+            RecordedStep.End reached = perform(replica, recorded, steps == 0 && !head.started());
             if (!reached.equals(recorded.end())) {
                 viewer.step(steps + 1, StepText.of(recorded));
                 return new Result(

@@ -5,24 +5,33 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.mempool.MempoolConfig;
-import io.quorate.protocol.replica.ReplicaConfig;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.replica.ReplicaPorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The configuration and public keys that a segment's replica was created with. Stored as readable JSON. */
-record SegmentHead(ReplicaConfig config, List<PublicKey> validators, Optional<PublicKey> account) {
+/**
+ * The public keys that a replica held when a segment began. Stored as readable JSON.
+ *
+ * @param started false if the segment's first step starts the replica
+ */
+record SegmentHead(boolean started, List<PublicKey> validators, Optional<PublicKey> account) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Version of the file format and of the steps' meaning. A replay is exact only with the build that recorded it. */
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
 
     SegmentHead {
         validators = List.copyOf(validators);
+    }
+
+    static SegmentHead of(ReplicaPorts ports, boolean started) {
+        return new SegmentHead(
+                started,
+                ports.keys().held().stream().map(Signer::publicKey).toList(),
+                ports.account().map(Signer::publicKey));
     }
 
     byte[] toJson() {
@@ -31,13 +40,7 @@ record SegmentHead(ReplicaConfig config, List<PublicKey> validators, Optional<Pu
         ArrayNode keys = node.putArray("validators");
         validators.forEach(key -> keys.add(key.toHex()));
         account.ifPresent(key -> node.put("account", key.toHex()));
-        node.put("doppelgangerCheck", config.doppelgangerCheck());
-        node.put("resumed", config.resumed());
-        config.haltHeight().ifPresent(height -> node.put("haltHeight", height.number()));
-        node.putObject("mempool")
-                .put("transactions", config.mempool().transactions())
-                .put("bytes", config.mempool().bytes())
-                .put("senderTransactions", config.mempool().senderTransactions());
+        node.put("started", started);
         try {
             return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(node);
         } catch (IOException e) {
@@ -50,28 +53,16 @@ record SegmentHead(ReplicaConfig config, List<PublicKey> validators, Optional<Pu
      *
      * @throws IllegalArgumentException if they are not a segment's head
      */
-    static SegmentHead fromJson(byte[] bytes, Genesis genesis) {
+    static SegmentHead fromJson(byte[] bytes) {
         try {
             JsonNode node = JSON.readTree(bytes);
             if (node.path("format").asInt() != FORMAT) {
                 throw new IllegalArgumentException("it has format " + node.path("format") + ", and this version reads "
                         + FORMAT + ": use the version of quorate that wrote it");
             }
-            JsonNode mempool = node.path("mempool");
-            ReplicaConfig config = new ReplicaConfig(
-                    genesis,
-                    new MempoolConfig(
-                            mempool.path("transactions").asInt(),
-                            mempool.path("bytes").asLong(),
-                            mempool.path("senderTransactions").asInt()),
-                    node.path("doppelgangerCheck").asBoolean(),
-                    node.path("resumed").asBoolean(),
-                    Optional.of(node.path("haltHeight"))
-                            .filter(JsonNode::isNumber)
-                            .map(height -> new Height(height.asLong())));
             List<PublicKey> validators = new ArrayList<>();
             node.path("validators").forEach(key -> validators.add(PublicKey.fromHex(key.asText())));
-            return new SegmentHead(config, validators, key(node, "account"));
+            return new SegmentHead(node.path("started").asBoolean(), validators, key(node, "account"));
         } catch (IOException e) {
             throw new IllegalArgumentException("it is no JSON", e);
         }

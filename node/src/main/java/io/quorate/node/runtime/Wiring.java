@@ -231,11 +231,7 @@ final class Wiring {
         ReplicaSteps replica = config.storage()
                 .recorder()
                 .map(settings -> resources.add(FlightRecorder.open(settings, base.root(), genesis, store)))
-                .<ReplicaSteps>map(
-                        recorder -> new RecordedReplica(recorder, replicaConfig, replicaPorts, verifier, () -> {
-                            timers.clear();
-                            certified.clear();
-                        }))
+                .<ReplicaSteps>map(recorder -> new RecordedReplica(recorder, replicaConfig, replicaPorts, verifier))
                 .orElseGet(() -> ReplicaSteps.of(new Replica(replicaConfig, replicaPorts, verifier)));
         ReplicaThread replicaThread = new ReplicaThread(
                 replica, published, inbox, timers, System::currentTimeMillis, this::onNextEpoch, this::fail);

@@ -66,15 +66,21 @@ class ReconnectionTest {
                                 .peer(bob.id())
                                 .map(PeerInfo::inbound)
                                 .equals(bob.network().peer(alice.id()).map(PeerInfo::inbound));
+                // Messages on the connection that loses are lost with it.
+                awaitDelivery(alice, bob);
+                awaitDelivery(bob, alice);
                 alice.awaitThat(sameConnection);
-                alice.network().send(bob.id(), REQUEST);
-                bob.network().send(alice.id(), REQUEST);
-                alice.await(Event.Received.class, event -> true);
-                bob.await(Event.Received.class, event -> true);
                 assertThat(alice.network().peers()).hasSize(1);
                 assertThat(bob.network().peers()).hasSize(1);
             }
         }
+    }
+
+    private static void awaitDelivery(TestPeer from, TestPeer to) {
+        to.awaitThat(() -> {
+            from.network().send(to.id(), REQUEST);
+            return to.events().stream().anyMatch(Event.Received.class::isInstance);
+        });
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -90,7 +91,7 @@ public final class Consensus {
         this.config = config;
         this.effects = effects;
         this.keys = keys;
-        this.tree = new BlockTree(application, finalState, head, effects::store);
+        this.tree = new BlockTree(application, finalState, head, new Journal(effects));
         this.voter = new Voter(config, tree);
         this.proposer = new Proposer(config, tree, application, effects);
         this.finalizer = new Finalizer(config, tree, effects);
@@ -109,6 +110,13 @@ public final class Consensus {
                     epoch.finalize(certificate.view());
                     raise(certificate);
                 });
+    }
+
+    private record Journal(Effects effects) implements Consumer<Block> {
+        @Override
+        public void accept(Block block) {
+            effects.store(block);
+        }
     }
 
     // ---- inputs

@@ -5,9 +5,10 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The key that this replica signs with in the current epoch, if it is a validator. */
-final class EpochSigner {
+final class EpochSigner implements Function<ValidatorSet, Optional<PublicKey>> {
     private final VotingKeys keys;
     private Optional<Signer> signer = Optional.empty();
 
@@ -16,7 +17,8 @@ final class EpochSigner {
     }
 
     /** Chooses the key for an epoch with this set. */
-    Optional<PublicKey> begin(ValidatorSet set) {
+    @Override
+    public Optional<PublicKey> apply(ValidatorSet set) {
         signer = keys.in(set);
         return key();
     }

@@ -46,12 +46,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One replica: combines consensus, gossip and mempool into one deterministic state machine.
  *
  * <p>One thread owns it. At the end of a step, its changes are persisted with one sync, and only then its messages are
  * sent. An exception in a step is fatal: the replica must not be used any more.
+ *
+ * <p>Between steps a replica holds only data and its ports, and no lambda. So the flight recorder can store it.
  */
 public final class Replica implements Ingress.Knowledge {
     private static final Duration TICK = Duration.ofMillis(250);
@@ -118,13 +121,13 @@ public final class Replica implements Ingress.Knowledge {
                 evidenceGossip,
                 sets,
                 finalization,
-                this::state);
+                new CurrentState(this));
         this.consensus = new Consensus(
                 consensusConfig,
                 effects,
                 replicaPorts.application(),
                 replicaPorts.store().state(),
-                signer::begin,
+                signer,
                 head.epoch(),
                 head.block(),
                 finalization);
@@ -350,7 +353,7 @@ public final class Replica implements Ingress.Knowledge {
      */
     private void onKnownVote(PeerId from, Vote vote) {
         boolean byAuthor = isAuthor(from, vote);
-        if (consensus.onUnchecked(vote, byAuthor, () -> verifier.vote(vote, epochSets())) || isNeeded(vote, byAuthor)) {
+        if (consensus.onUnchecked(vote, byAuthor, new VoteCheck(this, vote)) || isNeeded(vote, byAuthor)) {
             take(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
             return;
         }
@@ -576,8 +579,18 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- queries
 
-    private ConsensusState state() {
-        return consensus.state();
+    private record CurrentState(Replica replica) implements Supplier<ConsensusState> {
+        @Override
+        public ConsensusState get() {
+            return replica.consensus.state();
+        }
+    }
+
+    private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
+        @Override
+        public Verdict<Vote> get() {
+            return replica.verifier.vote(vote, replica.epochSets());
+        }
     }
 
     private ValidatorSet set() {
@@ -609,10 +622,7 @@ public final class Replica implements Ingress.Knowledge {
         return consensus.state().finalized();
     }
 
-    /**
-     * The journal entries with which another replica on the same store can continue from here. Only valid between two
-     * steps.
-     */
+    /** The entries that the journal must keep. Only valid between two steps. */
     public List<SigningJournal.Entry> live() {
         return effects.live(consensus.state());
     }
@@ -628,20 +638,10 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /** The pending transactions, in the order in which blocks take them. */
-    public List<Transaction> pending() {
+    List<Transaction> pending() {
         List<Transaction> transactions = new ArrayList<>();
         pool.pending().forEach(transactions::add);
         return transactions;
-    }
-
-    /** Whether another replica of this process may take over: this one signs already, or has no key. */
-    public boolean isReplaceable() {
-        return !isHalting()
-                && (keyGuard.isSigning() || replicaPorts.keys().held().isEmpty());
-    }
-
-    private boolean isHalting() {
-        return halt.isAt(head().height());
     }
 
     /** The current state, for other threads. */

@@ -9,8 +9,7 @@ import java.util.Optional;
  * The configuration of a replica.
  *
  * @param doppelgangerCheck whether it listens for another node with its key before it signs; see {@link StartupGuard}
- * @param resumed whether it continues from another replica that stopped a moment ago, see {@link Replica#live}; then it
- *     signs at once
+ * @param resumed whether it signs at once, without asking for its earlier votes. Only simulations set this
  * @param haltHeight the replica halts once the block of this height is final; see {@link Halt}
  */
 public record ReplicaConfig(
@@ -28,7 +27,7 @@ public record ReplicaConfig(
         return new ReplicaConfig(genesis, mempool, check, resumed, haltHeight);
     }
 
-    /** This configuration for a replica that continues from another one. */
+    /** This configuration for a replica that signs at once. */
     public ReplicaConfig resuming() {
         return new ReplicaConfig(genesis, mempool, doppelgangerCheck, true, haltHeight);
     }

@@ -71,7 +71,7 @@ final class StartupGuard {
      * Creates the guard of one process.
      *
      * @param check whether it listens for another node with its key before it signs
-     * @param resumed whether it continues from another replica of this process; then it signs at once
+     * @param resumed whether it signs at once
      */
     StartupGuard(boolean check, boolean resumed) {
         this.listens = check;

@@ -7,6 +7,7 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
@@ -63,12 +64,19 @@ final class TransactionPool {
 
     private record NewTransaction(Transaction transaction, Optional<PeerId> from) {}
 
+    private record IsAccusation(Application application) implements Predicate<Transaction> {
+        @Override
+        public boolean test(Transaction transaction) {
+            return application.isAccusation(transaction);
+        }
+    }
+
     TransactionPool(MempoolConfig config, ReplicaPorts replicaPorts, EpochSigner signer, Network network, Peers peers) {
         this.replicaPorts = replicaPorts;
         this.signer = signer;
         this.network = network;
         this.peers = peers;
-        this.mempool = new Mempool(config, replicaPorts.application()::isAccusation);
+        this.mempool = new Mempool(config, new IsAccusation(replicaPorts.application()));
     }
 
     /** Adds a transaction of a client or a peer; returns the reason if it is refused. A pending one is not an error. */

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -55,6 +56,9 @@ public interface RunObserver {
 
     /** A machine added evidence to its pool, found by itself or received. */
     default void accused(long now, int machine, Evidence evidence) {}
+
+    /** A machine has ended a step with a tick. The replica may only be read, and only during this call. */
+    default void ticked(long now, int machine, Replica replica) {}
 
     /** A machine stopped. */
     default void stopped(long now, int machine, String why) {}

@@ -580,6 +580,7 @@ final class SimulatedNode {
     private void onTick(Replica running) {
         world.checker()
                 .unsaid(validator, resendCheck.onTick(running, world.queue().now()));
+        world.report(observer -> observer.ticked(world.queue().now(), number, running));
         if (ticks++ % TICKS_BETWEEN_CHECKS == 0) {
             world.checker().bounded(validator, running.snapshot(), running.live(), World.MEMPOOL);
         }

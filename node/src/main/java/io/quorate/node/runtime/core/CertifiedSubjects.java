@@ -49,11 +49,6 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
         subjects.add(certificate.subject());
     }
 
-    /** Forgets all subjects, because a new replica may have fewer certificates. */
-    public void clear() {
-        subjects.clear();
-    }
-
     @Override
     public void known(Evidence evidence) {
         offences.addAll(Offence.of(evidence));

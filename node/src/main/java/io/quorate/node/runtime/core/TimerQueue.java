@@ -69,12 +69,6 @@ public final class TimerQueue implements Timers {
         return first.timer;
     }
 
-    /** Removes all timers, because the replica is replaced. */
-    public void clear() {
-        armed.clear();
-        roundTimers.clear();
-    }
-
     /** Nanoseconds until the next timer is due; {@code otherwise} if there is none. */
     long nanosToNext(long otherwise) {
         Armed first = armed.peek();

@@ -30,8 +30,10 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -156,7 +158,7 @@ public final class Ledger implements Application {
 
     @Override
     public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
-        TreeSet<TransactionId> ids = new TreeSet<>();
+        Set<TransactionId> ids = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
             Optional<Refusal> refusal = refuse(parent, context.time(), transaction);

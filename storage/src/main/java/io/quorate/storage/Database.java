@@ -1,8 +1,8 @@
 package io.quorate.storage;
 
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -33,10 +33,13 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.CompactionOptionsUniversal;
+import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
@@ -64,6 +67,10 @@ final class Database implements AutoCloseable {
     private static final int LOG_FILES = 3;
     private static final long WAL_BYTES = 64L << 20;
     private static final int FILTER_BITS = 10;
+    private static final int CACHE_SHARD_BITS = 2;
+
+    /** Share of the cache in which data does not displace indexes and filters. */
+    private static final double INDEX_SHARE = 0.8;
     /**
      * Share of a write buffer that is used for its Bloom filter. The filter pays off because most look-ups are for
      * unused ids.
@@ -153,11 +160,14 @@ final class Database implements AutoCloseable {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(libraries.toString());
             DBOptions options = options(natives, limits);
-            ColumnFamilyOptions columnOptions = columnOptions(natives, limits, options);
-            Options tableOptions = keep(natives, new Options(options, columnOptions));
+            Cache cache = keep(natives, new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE));
+            options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
+            Options tableOptions =
+                    keep(natives, new Options(options, columnOptions(natives, limits, cache, Column.STATE)));
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
             for (Column column : present) {
-                descriptors.add(new ColumnFamilyDescriptor(column.label(), columnOptions));
+                descriptors.add(
+                        new ColumnFamilyDescriptor(column.label(), columnOptions(natives, limits, cache, column)));
             }
             List<ColumnFamilyHandle> handles = new ArrayList<>();
             RocksDB rocks = keep(natives, opening.open(options, directory.toString(), descriptors, handles));
@@ -189,6 +199,8 @@ final class Database implements AutoCloseable {
                 .setParanoidChecks(true)
                 .setMaxOpenFiles(limits.openFiles())
                 .setMaxTotalWalSize(WAL_BYTES)
+                // A large table that reached the disk all at once would delay the syncs of the signing journal.
+                .setBytesPerSync(1 << 20)
                 // Recovery flushes the log to table files, so writes that a killed process never synced are durable
                 // after opening.
                 .setAvoidFlushDuringRecovery(false)
@@ -200,21 +212,35 @@ final class Database implements AutoCloseable {
     }
 
     private static ColumnFamilyOptions columnOptions(
-            Deque<AutoCloseable> natives, RocksLimits limits, DBOptions options) {
-        Cache cache = keep(natives, new LRUCache(limits.cacheBytes()));
-        options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
+            Deque<AutoCloseable> natives, RocksLimits limits, Cache cache, Column column) {
+        // Indexes and filters are cut into small parts. If they outgrow the cache, a look-up reads only one part again.
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setCacheIndexAndFilterBlocks(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
-        return keep(natives, new ColumnFamilyOptions())
+        ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
                 .setTableFormatConfig(tables)
                 .setWriteBufferSize(Math.min(COLUMN_BUFFER_BYTES, limits.writeBufferBytes()))
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setLevel0FileNumCompactionTrigger(NEW_TABLES)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
+        return switch (column) {
+            // Most of the state is hashes, and each checkpoint overlaps all older ones. Merging tables of like size
+            // rewrites less than merging into levels.
+            case STATE ->
+                options.setCompressionType(CompressionType.NO_COMPRESSION)
+                        .setCompactionStyle(CompactionStyle.UNIVERSAL)
+                        .setCompactionOptionsUniversal(keep(natives, new CompactionOptionsUniversal())
+                                .setMaxSizeAmplificationPercent(100)
+                                .setSizeRatio(30));
+            case RECENT, IDS, TRANSACTIONS -> options.setCompressionType(CompressionType.NO_COMPRESSION);
+            default -> options;
+        };
     }
 
     Optional<byte[]> get(Column column, byte[] key) {
@@ -224,6 +250,10 @@ final class Database implements AutoCloseable {
     /** An entry of a column. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Entry(byte[] key, byte[] value) {}
+
+    /** A key with its new value, which is empty if the key is deleted. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Change(byte[] key, Optional<byte[]> value) {}
 
     /**
      * The newest entries of a column in key order.
@@ -345,11 +375,10 @@ final class Database implements AutoCloseable {
      * Writes changes atomically and durably as one table file, past the log and the buffers.
      *
      * @param column must be written in no other way
-     * @param keys in their order
-     * @param values tells the value of a key; empty if it is deleted
+     * @param changes in the order of their keys
      */
-    void ingest(Column column, List<StateKey> keys, Function<StateKey, Optional<byte[]>> values) {
-        if (keys.isEmpty()) {
+    void ingest(Column column, Iterator<Change> changes) {
+        if (!changes.hasNext()) {
             return;
         }
         Path file = directory.resolve(INGESTED);
@@ -364,18 +393,32 @@ final class Database implements AutoCloseable {
                     SstFileWriter writer = new SstFileWriter(environment, tableOptions);
                     IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(true)) {
                 writer.open(file.toString());
-                for (StateKey key : keys) {
-                    Optional<byte[]> value = values.apply(key);
+                while (changes.hasNext()) {
+                    Change change = changes.next();
+                    Optional<byte[]> value = change.value();
                     if (value.isPresent()) {
-                        writer.put(key.toBytes(), value.get());
+                        writer.put(change.key(), value.get());
                     } else {
-                        writer.delete(key.toBytes());
+                        writer.delete(change.key());
                     }
                 }
                 writer.finish();
+                readAhead(file);
                 rocks.ingestExternalFile(handle(column), List.of(file.toString()), ingestion);
             }
         });
+    }
+
+    /** The writer drops its file from the system's cache. Without this, the next blocks would wait for the disk at each key. */
+    private static void readAhead(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] part = new byte[1 << 16];
+            while (in.read(part) >= 0) {
+                // Reading is the purpose.
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot read " + file + " (" + BasePath.reason(e) + "): check the disk", e);
+        }
     }
 
     /** Starts to write the buffers to table files in the background. */
@@ -531,11 +574,11 @@ final class Database implements AutoCloseable {
         T run() throws RocksDBException;
     }
 
-    private interface Change {
+    private interface Write {
         void run() throws RocksDBException;
     }
 
-    private void explain(String what, Change change) {
+    private void explain(String what, Write change) {
         try {
             change.run();
         } catch (RocksDBException e) {
@@ -558,7 +601,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private void change(Change change) {
+    private void change(Write change) {
         whileOpen("write to", () -> {
             StorageException before = failure;
             if (before != null) {

@@ -1,43 +1,50 @@
 package io.quorate.storage;
 
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * The newest state: the values that recent blocks changed are in memory, all others in the state column.
  *
  * <p>Most blocks change the same entries, above all the upper pages of the state tree. So the column is not written with
- * each block, but with a checkpoint: when the changed values or their log take much memory, a thread writes them in one
- * atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start they
- * are read again. Applying a change twice does no harm.
+ * each block, but with a checkpoint: when the changed values take much memory or their log is long, a thread writes them
+ * in one atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
+ * they are read again. Applying a change twice does no harm.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
 final class RecentState implements AutoCloseable {
-    /**
-     * Size of the cache for values of the column that blocks read repeatedly. With a quarter of this size and a load on
-     * 16,000 keys, the replica spent a sixth of its time on database reads.
-     */
-    private static final long CACHE_BYTES = 16L << 20;
-
     static final Consumer<StateView> NOBODY = view -> {};
 
+    /** A byte of the log counts as this many of memory, because a long log makes the next start slow. */
+    private static final int LOG_WEIGHT = 3;
+
+    /** After a start, the log is read and the index is made in parts of about this size. */
+    private static final int RECOVERED_BYTES = 1 << 19;
+
     private final Database database;
-    private final StateCache cache = new StateCache(CACHE_BYTES);
+    private final StateIndex index;
+    private final ChunkPool pool = new ChunkPool();
     private final long layerBytes;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "state");
@@ -45,58 +52,106 @@ final class RecentState implements AutoCloseable {
         return thread;
     });
 
+    /** Held while the log is cut. */
+    private final Object cutting = new Object();
+
     /** The heights of the open views, with their number. */
     private final TreeMap<Long, Integer> viewed = new TreeMap<>();
 
-    private volatile Layers layers = new Layers(new StateLayer(), Optional.empty());
+    /** The changes since the last checkpoint; behind them those of a checkpoint that is being written. */
+    private volatile List<StateLayer> layers = List.of(new StateLayer(pool));
+
     private long height;
+
     /** What the changes since the last checkpoint take in their column, in bytes. */
-    private long log;
+    private volatile long log;
 
     private volatile Future<?> checkpoint = CompletableFuture.completedFuture(null);
 
-    /** The changes since the last checkpoint, and those of one that is being written. */
-    private record Layers(StateLayer newest, Optional<StateLayer> leaving) {
-        /** The value of a key after a height; empty if it is in no layer. */
-        Optional<Optional<byte[]>> get(StateKey key, long at) {
-            Optional<Optional<byte[]>> found = newest.get(key, at);
-            return found.isPresent() ? found : leaving.flatMap(layer -> layer.get(key, at));
-        }
+    /**
+     * The state after {@code height}. Reads the changes again that are not in the state column yet.
+     *
+     * @param maxBytes memory of the changed values at which a checkpoint begins at the latest
+     * @throws IllegalArgumentException if the log is malformed
+     */
+    RecentState(Database database, StateIndex index, Height height, long maxBytes) {
+        this.database = database;
+        this.index = index;
+        // Validators execute the same blocks. They should not all write their checkpoints at the same moment.
+        this.layerBytes = maxBytes - ThreadLocalRandom.current().nextLong(maxBytes / 5);
+        this.height = height.number();
+        recover(layers.get(0));
     }
 
-    /**
-     * The state after {@code height}.
-     *
-     * @param layerBytes estimated memory of the changed values at which a checkpoint begins
-     */
-    RecentState(Database database, Height height, long layerBytes) {
-        this.database = database;
-        this.layerBytes = layerBytes;
-        this.height = height.number();
+    private void recover(StateLayer layer) {
+        byte[] end = Records.key(new Height(height + 1));
+        List<Database.Entry> read = database.range(Column.RECENT, Records.key(Height.ZERO), end, RECOVERED_BYTES);
+        long logged = 0;
+        while (!read.isEmpty()) {
+            for (Database.Entry block : read) {
+                StateLog.decode(block.value(), (key, value) -> layer.put(key.toBytes(), value, height, -1));
+                logged += block.value().length;
+            }
+            Height last = Records.height(read.get(read.size() - 1).key());
+            read = database.range(Column.RECENT, Records.key(last.next()), end, RECOVERED_BYTES);
+        }
+        log = logged;
+        Iterator<byte[]> keys = layer.writtenKeys().iterator();
+        while (keys.hasNext()) {
+            Map<StateKey, Optional<byte[]>> part = new HashMap<>();
+            for (long bytes = 0; bytes < RECOVERED_BYTES && keys.hasNext(); ) {
+                StateKey key = StateKey.of(keys.next());
+                Optional<byte[]> value = get(key);
+                part.put(key, value);
+                bytes += key.length() + value.map(present -> present.length).orElse(0);
+            }
+            index.complete(this::get, new StateChanges(part))
+                    .forEach((key, value) -> layer.put(key.toBytes(), value, height, -1));
+        }
     }
 
     /** The newest value of a key. */
     Optional<byte[]> get(StateKey key) {
+        requireOpen();
+        byte[] bytes = key.toBytes();
+        List<StateLayer> seen = layers;
+        for (StateLayer layer : seen) {
+            Optional<Optional<byte[]>> found = layer.get(bytes, Long.MAX_VALUE);
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
         // A layer leaves after the database holds it, so nothing is missed in between.
-        return layers.get(key, Long.MAX_VALUE)
-                .orElseGet(() -> cache.get(key, missed -> database.get(Column.STATE, missed.toBytes())));
+        Optional<byte[]> stored = database.get(Column.STATE, bytes);
+        // A block that reads a page of the index writes it, too.
+        if (!index.contains(key) && seen.get(0).bytes() < layerBytes) {
+            seen.get(0).remember(bytes, stored);
+        }
+        return stored;
     }
 
     /**
      * Adds the changes of a block, which are in {@link Column#RECENT} already.
      *
      * @param logged how much they take there, in bytes
+     * @throws StorageException if the last checkpoint failed
      */
     void commit(Height block, StateChanges changes, long logged) {
-        if (Math.max(layers.newest.bytes(), log) >= layerBytes) {
+        Future<?> last = checkpoint;
+        long taken = Math.max(layers.get(0).bytes(), LOG_WEIGHT * log);
+        // If the disk is slower than the chain, the chain waits. This bounds the memory.
+        if (last.isDone() || taken >= layerBytes / 2) {
+            await(last);
+        }
+        if (taken >= layerBytes) {
             beginCheckpoint(NOBODY);
         }
         synchronized (this) {
             height = block.number();
             log += logged;
             long read = Optional.ofNullable(viewed.lowerKey(height)).orElse(-1L);
-            StateLayer newest = layers.newest;
-            changes.entries().forEach((key, value) -> newest.put(key, value, height, read));
+            StateLayer newest = layers.get(0);
+            changes.forEach((key, value) -> newest.put(key.toBytes(), value, height, read));
         }
     }
 
@@ -107,58 +162,63 @@ final class RecentState implements AutoCloseable {
     }
 
     /**
-     * Hands the newest layer to the writer. Waits while the one before is still being written: the disk is slower than
-     * the chain then.
+     * Hands the newest layer to the writer. Waits while the one before is still being written.
      *
      * @param reader gets a view of the state after the newest block, on the writer's thread, once it is written. This
      *     view takes no memory, however long it is open
      */
     void beginCheckpoint(Consumer<StateView> reader) {
-        boolean begun = false;
-        while (!begun) {
+        do {
             await(checkpoint);
-            synchronized (this) {
-                if (layers.leaving.isEmpty()) {
-                    begun = true;
-                    StateLayer full = layers.newest;
-                    long last = height;
-                    log = 0;
-                    layers = new Layers(new StateLayer(), Optional.of(full));
-                    checkpoint = submit(() -> write(full, last, reader));
-                }
-            }
+        } while (!tryBeginCheckpoint(reader));
+    }
+
+    private synchronized boolean tryBeginCheckpoint(Consumer<StateView> reader) {
+        requireOpen();
+        if (layers.size() > 1) {
+            return false;
         }
+        StateLayer full = layers.get(0);
+        long last = height;
+        full.freeze();
+        log = 0;
+        layers = List.of(new StateLayer(pool), full);
+        checkpoint = writer.submit(() -> write(full, last, reader));
+        return true;
     }
 
-    /** Runs a task while no checkpoint is written. */
-    void betweenCheckpoints(Runnable task) {
-        await(submit(task));
-    }
-
-    private Future<?> submit(Runnable task) {
-        try {
-            return writer.submit(task);
-        } catch (RejectedExecutionException e) {
-            throw new IllegalStateException("the state is closed", e);
+    /**
+     * Runs a task that copies the database. The log is not cut meanwhile: the copy could lack both a checkpoint and the
+     * changes in it.
+     */
+    void keepingLog(Runnable task) {
+        synchronized (cutting) {
+            task.run();
         }
     }
 
     private void write(StateLayer layer, long last, Consumer<StateView> reader) {
-        List<StateKey> keys = layer.keys();
         // After a power loss the state must not be ahead of the blocks.
         database.sync();
-        database.ingest(Column.STATE, keys, key -> layer.get(key, last).orElseThrow());
-        keys.forEach(cache::forget);
-        try (Database.Changes changed = database.new Changes()) {
-            changed.deleteBelow(Column.RECENT, Records.key(new Height(last + 1)));
-            changed.write();
+        database.ingest(Column.STATE, layer.changes());
+        synchronized (cutting) {
+            try (Database.Changes changed = database.new Changes()) {
+                changed.deleteBelow(Column.RECENT, Records.key(new Height(last + 1)));
+                changed.write();
+            }
         }
         if (reader != NOBODY) {
-            Layers none = new Layers(new StateLayer(), Optional.empty());
-            reader.accept(new StateView(database.view(), new Values(none, last), () -> {}));
+            reader.accept(new StateView(database.view(), new Values(List.of(), last), () -> {}));
         }
         synchronized (this) {
-            layers = new Layers(layers.newest, Optional.empty());
+            layers = List.of(layers.get(0));
+        }
+        layer.release();
+    }
+
+    private void requireOpen() {
+        if (writer.isShutdown()) {
+            throw new IllegalStateException("the database is closed");
         }
     }
 
@@ -175,48 +235,47 @@ final class RecentState implements AutoCloseable {
         }
     }
 
-    /** The state after the newest block, which later commits do not change. */
+    /** The state after the newest block, which later commits do not change. It holds memory until it is closed. */
     synchronized StateView view() {
-        long at = height;
-        Layers seen = layers;
         Database.View view = database.view();
-        viewed.merge(at, 1, Integer::sum);
-        return new StateView(view, new Values(seen, at), () -> closed(at));
+        Values values = new Values(layers, height);
+        values.layers.forEach(StateLayer::hold);
+        viewed.merge(height, 1, Integer::sum);
+        return new StateView(view, values, () -> closed(values));
     }
 
-    private synchronized void closed(long at) {
-        viewed.computeIfPresent(at, (height, views) -> views == 1 ? null : views - 1);
+    private synchronized void closed(Values values) {
+        viewed.computeIfPresent(values.at, (height, views) -> views == 1 ? null : views - 1);
+        values.layers.forEach(StateLayer::release);
     }
 
     /** What the layers hold at the height of a view. */
-    record Values(Layers layers, long at) {
+    record Values(List<StateLayer> layers, long at) {
+        /** The value of a key; empty if it is in no layer. */
         Optional<Optional<byte[]>> get(StateKey key) {
-            return layers.get(key, at);
+            return layers.stream()
+                    .flatMap(layer -> layer.get(key.toBytes(), at).stream())
+                    .findFirst();
         }
 
-        /** All changes in key order. */
-        TreeMap<StateKey, Optional<byte[]>> sorted() {
-            TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
-            Stream.concat(layers.leaving.stream(), Stream.of(layers.newest))
-                    .flatMap(layer -> layer.keys().stream())
-                    .forEach(key -> layers.get(key, at).ifPresent(value -> changes.put(key, value)));
-            return changes;
+        /** The keys that blocks have changed, also after this height. */
+        NavigableSet<StateKey> keys() {
+            return layers.stream()
+                    .flatMap(layer -> layer.writtenKeys().stream())
+                    .map(StateKey::of)
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
     }
 
-    /** Stops the writer. A checkpoint that has begun is finished. Later reads reach the database. */
+    /** Stops the writer. A checkpoint that has begun is finished. */
     @Override
     public void close() {
-        writer.shutdown();
-        boolean interrupted = false;
-        try {
-            interrupted = !writer.awaitTermination(1, TimeUnit.MINUTES);
-        } catch (InterruptedException e) {
-            interrupted = true;
+        synchronized (this) {
+            writer.shutdown();
         }
-        layers = new Layers(new StateLayer(), Optional.empty());
-        cache.clear();
-        if (interrupted) {
+        try {
+            var unused = writer.awaitTermination(1, TimeUnit.MINUTES);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

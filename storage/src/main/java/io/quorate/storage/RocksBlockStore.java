@@ -5,9 +5,7 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -30,7 +28,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -49,7 +46,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
     /** Estimated memory of changed state values at which they are written to the state column. */
-    private static final long CHECKPOINT_BYTES = 32L << 20;
+    private static final long CHECKPOINT_BYTES = 96L << 20;
 
     /** The columns with one entry for each block, by its height. */
     private static final List<Column> BY_HEIGHT =
@@ -57,9 +54,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** No key of a column whose keys are hashes is greater. */
     private static final byte[] LAST_HASH = lastHash();
-
-    /** How much of the recent changes is read at a time after a start. */
-    private static final int RECOVERED_BYTES = 1 << 20;
 
     /** Number of old blocks that are removed in one write batch. */
     private static final int REMOVAL_BATCH = 64;
@@ -92,31 +86,22 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 .or(() -> head.map(held -> held.epoch().epoch()))
                 .orElse(Epoch.ZERO);
         synced.read().ifPresent(this::checkNotLost);
-        this.recent = new RecentState(
-                database, head.map(held -> held.block().height()).orElse(Height.ZERO), CHECKPOINT_BYTES);
-        recover();
+        this.recent = recoverState();
     }
 
-    /** Reads the newest changes of the state again, which are not in its column yet. */
-    private void recover() {
-        TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
-        byte[] from = Records.key(Height.ZERO);
-        long size = 0;
-        List<Database.Entry> read = database.range(Column.RECENT, from, LAST_HASH, RECOVERED_BYTES);
-        while (!read.isEmpty()) {
-            for (Database.Entry block : read) {
-                decode(Column.RECENT, block.value(), bytes -> {
-                    StateLog.decode(bytes, changes::put);
-                    return true;
-                });
-                from = Arrays.copyOf(block.key(), block.key().length + 1);
-                size += block.value().length;
+    /** Makes the state after the head from the last checkpoint and the log, and compares its root with the header. */
+    private RecentState recoverState() {
+        Optional<BlockHeader> header = head.map(held -> held.block().header());
+        try {
+            RecentState state = new RecentState(
+                    database, index, header.map(BlockHeader::height).orElse(Height.ZERO), CHECKPOINT_BYTES);
+            if (header.isPresent() && !index.hasRoot(state::get, header.get().stateRoot())) {
+                throw database.damaged(
+                        "its state is not that after block " + header.get().height());
             }
-            read = database.range(Column.RECENT, from, LAST_HASH, RECOVERED_BYTES);
-        }
-        if (!changes.isEmpty()) {
-            StateChanges whole = index.complete(recent::get, new StateChanges(changes));
-            recent.commit(head.orElseThrow().block().height(), whole, size);
+            return state;
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw database.damaged("its newest state: " + e.getMessage());
         }
     }
 
@@ -261,7 +246,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         Block block = commit.block();
         EpochStart epoch = nextEpoch(commit);
         byte[] height = Records.key(block.height());
-        byte[] log = StateLog.encode(commit.changes().entries(), index);
+        byte[] log = StateLog.encode(commit.changes(), index);
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.BLOCKS, height, StoredForms.encode(block));
             changes.put(Column.IDS, block.id().hash().toBytes(), height);
@@ -314,9 +299,13 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return index;
     }
 
+    /** Writes the newest state to the database, so that a copy need not make it anew. Takes up to some seconds. */
+    void writeState() {
+        recent.checkpoint();
+    }
+
     /** Starts a flush in the background, so that a {@link #checkpoint} soon afterwards is faster. */
     public void prepareCheckpoint() {
-        recent.beginCheckpoint(RecentState.NOBODY);
         database.flushSoon();
     }
 
@@ -329,9 +318,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      */
     public void checkpoint(Path directory) {
         BasePath.mark(directory);
-        // The copy then needs not make the newest state anew when it is opened.
-        recent.checkpoint();
-        recent.betweenCheckpoints(() -> database.checkpoint(directory.resolve(BasePath.DATABASE)));
+        recent.keepingLog(() -> database.checkpoint(directory.resolve(BasePath.DATABASE)));
     }
 
     /**

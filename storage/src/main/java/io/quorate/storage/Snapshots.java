@@ -77,6 +77,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     private Head checkpoint(Path target) throws IOException {
         for (int tries = 0; tries < TRIES; tries++) {
             delete(target);
+            store.writeState();
             store.checkpoint(target);
             try (BasePath opened = BasePath.open(target);
                     RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL, store.index())) {

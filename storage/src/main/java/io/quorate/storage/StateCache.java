@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Caches recently used values of the state column, so that the pages of the state tree that many blocks use are not read
- * from the database each time. Absent keys are cached, too.
+ * Caches recently used values of the newest state, so that the pages of the state tree that every block uses are not
+ * read from the database each time. Absent keys are cached, too.
  *
- * <p>After a write to the column, {@link #forget} evicts a key, and {@link #commit} updates cached values. The latter
- * evicts keys that were created or removed, because they are rarely needed soon.
+ * <p>A commit updates cached values. Keys that it creates or removes are evicted, because they are rarely needed soon,
+ * while a changed value is likely to change again in the next block.
  *
  * <p>The cache approximates LRU with two generations. Used entries move to the young generation. When that reaches half
  * of the limit, it becomes the old generation, and the previous old one is evicted. Thread-safe. No lock is cached
@@ -54,7 +54,7 @@ final class StateCache {
         return found;
     }
 
-    /** Applies changes. Call it after the database was updated. */
+    /** Applies the changes of a commit. Call it after the database was updated. */
     synchronized void commit(Map<StateKey, Optional<byte[]>> changes) {
         commits++;
         changes.forEach((key, value) -> {
@@ -67,14 +67,6 @@ final class StateCache {
                 }
             }
         });
-    }
-
-    /** Evicts a key. Call it after the database was updated. */
-    synchronized void forget(StateKey key) {
-        commits++;
-        if (cached(key).isPresent()) {
-            evict(key);
-        }
     }
 
     /** The cached value of a key, if there is one. Moves it to the young generation. */

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import java.nio.BufferUnderflowException;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -24,15 +24,17 @@ final class StateLog {
     private StateLog() {}
 
     /** Leaves out the entries of the index. */
-    static byte[] encode(SortedMap<StateKey, Optional<byte[]>> changes, StateIndex index) {
-        List<Map.Entry<StateKey, Optional<byte[]>>> logged = new ArrayList<>(changes.size());
-        int size = 0;
-        for (Map.Entry<StateKey, Optional<byte[]>> change : changes.entrySet()) {
-            if (!index.contains(change.getKey())) {
-                logged.add(change);
-                size += Short.BYTES + change.getKey().length() + Integer.BYTES;
-                size += change.getValue().map(value -> value.length).orElse(0);
+    static byte[] encode(StateChanges changes, StateIndex index) {
+        List<Map.Entry<StateKey, Optional<byte[]>>> logged = new ArrayList<>();
+        changes.forEach((key, value) -> {
+            if (!index.contains(key)) {
+                logged.add(Map.entry(key, value));
             }
+        });
+        int size = 0;
+        for (Map.Entry<StateKey, Optional<byte[]>> change : logged) {
+            size += Short.BYTES + change.getKey().length() + Integer.BYTES;
+            size += change.getValue().map(value -> value.length).orElse(0);
         }
         ByteBuffer out = ByteBuffer.allocate(size);
         for (Map.Entry<StateKey, Optional<byte[]>> change : logged) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,8 +19,8 @@ public final class StateView implements StateSnapshot {
     private final RecentState.Values recent;
     private final Runnable onClose;
     private boolean closed;
-    /** The recent values in key order, made when a range is read first. */
-    private Optional<NavigableMap<StateKey, Optional<byte[]>>> sorted = Optional.empty();
+    /** The recent keys in order, made when a range is read first. */
+    private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
     StateView(Database.View view, RecentState.Values recent, Runnable onClose) {
         this.view = view;
@@ -47,22 +47,31 @@ public final class StateView implements StateSnapshot {
      * @param bytes how much to read before ending; at least one entry is read
      */
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
-        NavigableMap<StateKey, Optional<byte[]>> changes = sorted.orElseGet(recent::sorted);
-        sorted = Optional.of(changes);
-        NavigableMap<StateKey, Optional<byte[]>> left = changes.subMap(StateKey.of(from), true, StateKey.of(to), false);
+        NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
+        sorted = Optional.of(changed);
+        NavigableSet<StateKey> left = changed.subSet(StateKey.of(from), true, StateKey.of(to), false);
         byte[] next = from;
         while (true) {
             List<StateEntry> stored = entries(view.range(Column.STATE, next, to, bytes));
             boolean last = bytes(stored) < bytes;
             TreeMap<StateKey, Optional<byte[]>> merged = new TreeMap<>();
             stored.forEach(entry -> merged.put(entry.key(), Optional.of(entry.value())));
-            merged.putAll(last ? left : left.headMap(merged.lastKey(), true));
+            long added = 0;
+            for (StateKey key : last ? left : left.headSet(merged.lastKey(), true)) {
+                if (added >= bytes) {
+                    break; // the answer ends before this key
+                }
+                recent.get(key).ifPresent(value -> merged.put(key, value));
+                added += merged.getOrDefault(key, Optional.empty())
+                        .map(value -> key.length() + value.length)
+                        .orElse(0);
+            }
             List<StateEntry> entries = firstOf(merged, bytes);
             if (last || !entries.isEmpty()) {
                 return entries;
             }
             // All that was read has been deleted since.
-            left = left.tailMap(merged.lastKey(), false);
+            left = left.tailSet(merged.lastKey(), false);
             next = after(merged.lastKey());
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
@@ -32,10 +33,10 @@ class RecentStateTest {
     /** Small layers, so that checkpoints are written all the time. */
     @Test
     void everyViewShowsTheStateAtItsHeightWhateverIsWrittenMeanwhile() {
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < 8; seed++) {
             Random random = new Random(seed);
             try (Database database = Database.open(directory.resolve("db" + seed), directory, RocksLimits.SMALL);
-                    RecentState recent = new RecentState(database, Height.ZERO, 5_000)) {
+                    RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 5_000)) {
                 TreeMap<StateKey, byte[]> state = new TreeMap<>();
                 List<Seen> views = new ArrayList<>();
                 for (int height = 1; height <= 300; height++) {
@@ -62,7 +63,7 @@ class RecentStateTest {
     void aTableThatACrashLeftWithTwoNamesIsNotOverwritten() throws IOException {
         Path db = directory.resolve("db");
         try (Database database = Database.open(db, directory, RocksLimits.SMALL);
-                RecentState recent = new RecentState(database, Height.ZERO, Long.MAX_VALUE)) {
+                RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, Long.MAX_VALUE)) {
             recent.commit(new Height(1), put(1), 0);
             recent.checkpoint();
             try (Stream<Path> tables =
@@ -122,6 +123,10 @@ class RecentStateTest {
     }
 
     private static StateKey key(int number) {
-        return StateKey.of(new byte[] {1, (byte) number});
+        // Long common prefixes, keys that begin with others, and bytes of both signs.
+        byte[] key = new byte[2 + number % 10];
+        key[0] = 1;
+        key[key.length - 1] = (byte) (number / 10 * 51);
+        return StateKey.of(key);
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.system;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,12 @@ import picocli.CommandLine.Option;
         header = "Measure execution and commit as the state grows, in one process.")
 public final class StateBenchmark implements Runnable {
     private static final int BLOCK = 100;
-    private static final int MAX_MEASURED = 20_000;
+
+    /** Enough transactions for several checkpoints and a merge of their tables. */
+    private static final int MAX_MEASURED = 500_000;
+
+    private static final long WARMUP = 100_000;
+    private static final int SENDER_KEYS = 50_000;
     private static final Duration BLOCK_TIME = Duration.ofMillis(20);
     private static final Signature UNCHECKED = Signature.of(new byte[64]);
     private static final OperatingSystemMXBean SYSTEM =
@@ -80,7 +86,7 @@ public final class StateBenchmark implements Runnable {
         }
         sizes.add(keys);
         try {
-            measure(List.of(2L * MAX_MEASURED), line -> {}); // lets Java compile it
+            measure(List.of(WARMUP), line -> {}); // lets Java compile it
             PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
             out.println("| keys | us a transaction | CPU us, with background work | disk, MB | resident, MB |");
             out.println("|---|---|---|---|---|");
@@ -156,7 +162,7 @@ public final class StateBenchmark implements Runnable {
             while (keys < size && !stopped) {
                 BlockTime time = head.header().time().plus(BLOCK_TIME);
                 List<Transaction> transactions = new ArrayList<>();
-                while (transactions.size() * operations < BLOCK && keys < size) {
+                while (transactions.size() < BLOCK && keys < size) {
                     transactions.add(transaction(time, (int) Math.min(operations, size - keys)));
                 }
                 long cpuBefore = SYSTEM.getProcessCpuTime();
@@ -174,7 +180,9 @@ public final class StateBenchmark implements Runnable {
             }
             return new Transaction.Draft(
                             genesis.chain(),
-                            DevelopmentKeys.ALICE.account().publicKey(),
+                            PublicKey.of(ByteBuffer.allocate(32)
+                                    .putLong(keys / SENDER_KEYS)
+                                    .array()),
                             new Transaction.Salt(1, keys),
                             time.plus(Duration.ofMinutes(2)),
                             encoded)

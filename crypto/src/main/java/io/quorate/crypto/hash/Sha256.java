@@ -1,19 +1,23 @@
 package io.quorate.crypto.hash;
 
 import io.quorate.crypto.provider.CorrettoProvider;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.util.Optional;
 
 /**
- * SHA-256 (FIPS 180-4). Uses the native provider where it loads, otherwise the JDK's implementation, which is six times
- * slower until the optimizing compiler has compiled it. Thread-safe.
+ * SHA-256 (FIPS 180-4). The JDK's implementation is the fastest for short inputs, but only with the optimizing
+ * compiler. Without that compiler it is six times slower than the native provider, which is then used where it loads.
+ * Thread-safe.
  */
 public final class Sha256 {
     private static final String ALGORITHM = "SHA-256";
-    private static final ThreadLocal<MessageDigest> DIGEST =
-            ThreadLocal.withInitial(() -> nativeDigest().orElseGet(Sha256::jdkDigest));
+    private static final boolean OPTIMIZED =
+            !System.getProperty("java.vm.info", "").contains("emulated-client");
+    private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(
+            () -> OPTIMIZED ? jdkDigest() : nativeDigest().orElseGet(Sha256::jdkDigest));
 
     private Sha256() {}
 
@@ -25,6 +29,18 @@ public final class Sha256 {
             digest.update(part);
         }
         return Hash.owning(digest.digest());
+    }
+
+    /** Hashes the input, and writes the 32 bytes to a place in an array. */
+    public static void hashInto(byte[] input, byte[] out, int at) {
+        MessageDigest digest = DIGEST.get();
+        digest.reset();
+        digest.update(input);
+        try {
+            digest.digest(out, at, Hash.SIZE);
+        } catch (DigestException e) {
+            throw new IllegalStateException("32 bytes hold a hash", e);
+        }
     }
 
     static Optional<MessageDigest> nativeDigest() {

@@ -3,9 +3,9 @@ package io.quorate.ledger.state;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Buffers changes on top of a read-only state; reads see the changes first. A block executes on an overlay of its
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class Overlay implements ReadableState {
     private final ReadableState base;
-    private final TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
+    private final Map<StateKey, Optional<byte[]>> changes = new LinkedHashMap<>();
 
     public Overlay(ReadableState base) {
         this.base = base;
@@ -39,8 +39,8 @@ public final class Overlay implements ReadableState {
         other.changes.putAll(changes);
     }
 
-    /** An unmodifiable view of the changes in key order. An empty value means that the key was removed. */
-    public SortedMap<StateKey, Optional<byte[]>> changes() {
-        return Collections.unmodifiableSortedMap(changes);
+    /** An unmodifiable view of the changes in the order of their first writes. An empty value means that the key was removed. */
+    public Map<StateKey, Optional<byte[]>> changes() {
+        return Collections.unmodifiableMap(changes);
     }
 }

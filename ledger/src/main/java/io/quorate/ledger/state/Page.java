@@ -30,6 +30,7 @@ final class Page {
 
     private final byte[] slots = new byte[SLOTS * ENTRY];
     private final byte[] nodes = new byte[SLOTS * Hash.SIZE];
+    private final byte[] preimage = new byte[1 + ENTRY];
     private int leaves;
     private int branches;
     private int changed;
@@ -217,24 +218,23 @@ final class Page {
 
     private void hashNode(int node) {
         if (isInner(node)) {
-            byte[] preimage = new byte[1 + 2 * Hash.SIZE];
+
             preimage[0] = NODE_TAG;
             hashInto(2 * node, preimage, 1);
             hashInto(2 * node + 1, preimage, 1 + Hash.SIZE);
-            System.arraycopy(Sha256.hash(preimage).toBytes(), 0, nodes, node * Hash.SIZE, Hash.SIZE);
+            Sha256.hashInto(preimage, nodes, node * Hash.SIZE);
         }
     }
 
     private void hashInto(int node, byte[] out, int at) {
         int under = occupied(node);
         if (under == 0) {
-            return; // Hash.ZERO: the array is already zero
-        }
-        if (isSingleLeaf(under)) {
-            byte[] preimage = new byte[1 + ENTRY];
-            preimage[0] = LEAF_TAG;
-            System.arraycopy(slots, Integer.numberOfTrailingZeros(under) * ENTRY, preimage, 1, ENTRY);
-            System.arraycopy(Sha256.hash(preimage).toBytes(), 0, out, at, Hash.SIZE);
+            Arrays.fill(out, at, at + Hash.SIZE, (byte) 0);
+        } else if (isSingleLeaf(under)) {
+            byte[] leaf = new byte[1 + ENTRY];
+            leaf[0] = LEAF_TAG;
+            System.arraycopy(slots, Integer.numberOfTrailingZeros(under) * ENTRY, leaf, 1, ENTRY);
+            Sha256.hashInto(leaf, out, at);
         } else if (node >= SLOTS) {
             System.arraycopy(slots, (node - SLOTS) * ENTRY, out, at, Hash.SIZE);
         } else {

@@ -86,9 +86,6 @@ public enum Space {
 
     private static final int FIRST_PROVEN = 0x20;
 
-    /** The smallest key of a proven entry. */
-    static final StateKey FIRST_PROVEN_KEY = StateKey.of(new byte[] {FIRST_PROVEN});
-
     private final byte prefix;
 
     Space(int prefix) {
@@ -127,6 +124,6 @@ public enum Space {
 
     /** Whether an entry is a leaf of the Merkle tree. All other entries can be recomputed from the leaves. */
     public static boolean isProven(StateKey key) {
-        return key.compareTo(FIRST_PROVEN_KEY) >= 0;
+        return Byte.toUnsignedInt(key.first()) >= FIRST_PROVEN;
     }
 }

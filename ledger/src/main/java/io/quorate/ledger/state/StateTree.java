@@ -35,10 +35,12 @@ public final class StateTree {
      */
     public static Hash update(Overlay overlay) {
         List<TreeUpdate.Change> changes = new ArrayList<>();
-        overlay.changes()
-                .tailMap(Space.FIRST_PROVEN_KEY)
-                .forEach((key, value) -> changes.add(new TreeUpdate.Change(
-                        pathOf(key), value.map(bytes -> Sha256.hash(bytes).toBytes()))));
+        overlay.changes().forEach((key, value) -> {
+            if (Space.isProven(key)) {
+                changes.add(new TreeUpdate.Change(
+                        pathOf(key), value.map(bytes -> Sha256.hash(bytes).toBytes())));
+            }
+        });
         changes.sort(null);
         return new TreeUpdate(overlay, changes).run();
     }

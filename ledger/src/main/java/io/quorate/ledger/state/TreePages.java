@@ -1,5 +1,6 @@
 package io.quorate.ledger.state;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
@@ -13,11 +14,15 @@ public final class TreePages implements StateIndex {
     }
 
     @Override
+    public boolean hasRoot(ReadableState state, Hash root) {
+        return StateTree.root(state).equals(root);
+    }
+
+    @Override
     public StateChanges complete(ReadableState before, StateChanges changes) {
         Overlay overlay = new Overlay(before);
-        changes.entries()
-                .forEach((key, value) ->
-                        value.ifPresentOrElse(bytes -> overlay.put(key, bytes), () -> overlay.delete(key)));
+        changes.forEach(
+                (key, value) -> value.ifPresentOrElse(bytes -> overlay.put(key, bytes), () -> overlay.delete(key)));
         StateTree.update(overlay);
         return new StateChanges(overlay.changes());
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -441,9 +442,9 @@ final class BlockTree {
         @Override
         public Optional<byte[]> get(StateKey key) {
             for (StateChanges changes : newestFirst) {
-                Optional<byte[]> change = changes.entries().get(key);
-                if (change != null) {
-                    return change;
+                Optional<Optional<byte[]>> change = changes.of(key);
+                if (change.isPresent()) {
+                    return change.get();
                 }
             }
             return base.get(key);
@@ -530,7 +531,7 @@ final class BlockTree {
 
     /** The ids of all transactions in a block and in its ancestors above the head. */
     Set<TransactionId> transactionsAbove(BlockId id) {
-        Set<TransactionId> ids = new TreeSet<>();
+        Set<TransactionId> ids = new LinkedHashSet<>();
         for (Node node = nodes.get(id);
                 node != null;
                 node = nodes.get(node.block().header().parent())) {

@@ -16,10 +16,10 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.View;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Chooses the parent of a proposal and builds the block. */
 final class Proposer {
@@ -176,7 +176,7 @@ final class Proposer {
     private Choice choose(
             ReadableState state, BlockTime time, Iterable<Transaction> pending, Set<TransactionId> inFlight) {
         List<Transaction> chosen = new ArrayList<>();
-        TreeSet<TransactionId> ids = new TreeSet<>();
+        Set<TransactionId> ids = new LinkedHashSet<>();
         int bytes = 0;
         int operations = 0;
         int accusations = 0;

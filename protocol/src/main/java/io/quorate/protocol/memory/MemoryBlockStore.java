@@ -206,7 +206,7 @@ public final class MemoryBlockStore implements BlockStore {
             locations.put(block.transactions().get(i).id(), new Location(block.height(), i));
         }
         Map<StateKey, Optional<byte[]>> before = new LinkedHashMap<>();
-        commit.changes().entries().forEach((key, value) -> {
+        commit.changes().forEach((key, value) -> {
             before.put(key, Optional.ofNullable(state.get(key)));
             put(key, value);
         });

@@ -1,5 +1,7 @@
 package io.quorate.protocol.port;
 
+import io.quorate.crypto.hash.Hash;
+
 /**
  * The entries of the state that follow from the others, such as the pages of its Merkle tree. The log of recent blocks
  * leaves them out, since they are most of what a block changes. After a start they are made anew.
@@ -13,6 +15,11 @@ public interface StateIndex {
         }
 
         @Override
+        public boolean hasRoot(ReadableState state, Hash root) {
+            return true;
+        }
+
+        @Override
         public StateChanges complete(ReadableState before, StateChanges changes) {
             return changes;
         }
@@ -20,6 +27,9 @@ public interface StateIndex {
 
     /** Whether an entry belongs to the index. */
     boolean contains(StateKey key);
+
+    /** Whether the index of a state leads to the root that a header names. */
+    boolean hasRoot(ReadableState state, Hash root);
 
     /**
      * Adds the changes of the index.

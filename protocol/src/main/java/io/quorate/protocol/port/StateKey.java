@@ -49,16 +49,6 @@ public final class StateKey implements Comparable<StateKey> {
         return Arrays.copyOf(bytes, bytes.length);
     }
 
-    /** Copies the bytes to a place in an array. */
-    public void copyTo(byte[] target, int at) {
-        System.arraycopy(bytes, 0, target, at, bytes.length);
-    }
-
-    /** Whether a range of an array has these bytes. */
-    public boolean isIn(byte[] array, int from, int to) {
-        return Arrays.equals(bytes, 0, bytes.length, array, from, to);
-    }
-
     @Override
     public int compareTo(StateKey other) {
         return Arrays.compareUnsigned(bytes, other.bytes);
@@ -72,7 +62,12 @@ public final class StateKey implements Comparable<StateKey> {
     @Override
     public int hashCode() {
         if (hash == 0) {
-            hash = Arrays.hashCode(bytes);
+            // With the usual factor 31, the short binary keys of tree pages would collide by the dozen.
+            int sum = 1;
+            for (byte octet : bytes) {
+                sum = sum * 0x01000193 + octet;
+            }
+            hash = sum;
         }
         return hash;
     }

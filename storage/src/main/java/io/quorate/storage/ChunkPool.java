@@ -1,0 +1,29 @@
+package io.quorate.storage;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Hands out memory outside Java's heap, and uses it again when it comes back. Java itself would free it only at a full
+ * garbage collection. The pool is as large as the most that was in use at one time. Thread-safe.
+ */
+final class ChunkPool {
+    static final int CHUNK_BYTES = 1 << 20;
+
+    private final Deque<ByteBuffer> free = new ArrayDeque<>();
+
+    /** A chunk of at least this size, with any content. The rare chunk above the usual size is on the heap. */
+    synchronized ByteBuffer take(int bytes) {
+        if (bytes > CHUNK_BYTES) {
+            return ByteBuffer.allocate(bytes);
+        }
+        return free.isEmpty() ? ByteBuffer.allocateDirect(CHUNK_BYTES) : free.pop();
+    }
+
+    synchronized void giveBack(ByteBuffer chunk) {
+        if (chunk.isDirect()) {
+            free.push(chunk);
+        }
+    }
+}

@@ -462,6 +462,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <corpus>all</corpus>
                   <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>
                   <explore.states>20000</explore.states>

@@ -213,15 +213,22 @@ final class Database implements AutoCloseable {
 
     private static ColumnFamilyOptions columnOptions(
             Deque<AutoCloseable> natives, RocksLimits limits, Cache cache, Column column) {
-        // Indexes and filters are cut into small parts. If they outgrow the cache, a look-up reads only one part again.
-        BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(cache)
-                .setCacheIndexAndFilterBlocks(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
-                .setPinTopLevelIndexAndFilter(true)
-                .setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
+        BlockBasedTableConfig tables =
+                new BlockBasedTableConfig().setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
+        if (column == Column.STATE) {
+            // Each transaction asks all filters of the state, so those of open tables stay in memory: about a hundredth
+            // of
+            // the tables' size. RecentState keeps the values.
+            tables.setNoBlockCache(true);
+        } else {
+            // Indexes and filters are cut into small parts. If they outgrow the cache, a look-up reads one part again.
+            tables.setBlockCache(cache)
+                    .setCacheIndexAndFilterBlocks(true)
+                    .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                    .setIndexType(IndexType.kTwoLevelIndexSearch)
+                    .setPartitionFilters(true)
+                    .setPinTopLevelIndexAndFilter(true);
+        }
         ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
                 .setTableFormatConfig(tables)
                 .setWriteBufferSize(Math.min(COLUMN_BUFFER_BYTES, limits.writeBufferBytes()))

@@ -45,8 +45,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     static final byte[] OLDEST = "oldest".getBytes(StandardCharsets.US_ASCII);
     static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
-    /** Estimated memory of changed state values at which they are written to the state column. */
-    private static final long CHECKPOINT_BYTES = 96L << 20;
+    /** operations.md, Memory and the virtual machine: changed state is written when it takes this much memory. */
+    private static final long CHECKPOINT_BYTES = Math.max(1, Long.getLong("quorate.stateBufferKiB", 80 << 10)) << 10;
 
     /** The columns with one entry for each block, by its height. */
     private static final List<Column> BY_HEIGHT =

@@ -8,8 +8,8 @@ package io.quorate.storage;
  * @param openFiles maximum number of open table files
  */
 public record RocksLimits(long cacheBytes, long writeBufferBytes, int openFiles) {
-    /** The limits of a node: 64 MiB, of which 24 MiB for writes, and 256 files. */
-    public static final RocksLimits DEFAULT = new RocksLimits(64L << 20, 24L << 20, 256);
+    /** The limits of a node: 48 MiB, of which 24 MiB for writes, and 256 files. */
+    public static final RocksLimits DEFAULT = new RocksLimits(48L << 20, 24L << 20, 256);
 
     /** The limits for short inspections: 8 MiB, of which 4 MiB for writes, and 64 files. */
     public static final RocksLimits SMALL = new RocksLimits(8L << 20, 4L << 20, 64);

@@ -47,6 +47,8 @@ final class NodeProcess implements AutoCloseable {
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(SHORT_RUN);
         command.add("-Xms64m");
+        // So that nodes write checkpoints of their state all the time: under load, each second or more often.
+        command.add("-Dquorate.stateBufferKiB=64");
         // So that the temporary files of a killed node are deleted with the test's directory.
         command.add("-Djava.io.tmpdir=" + directory);
         command.add("-Duser.home=" + directory);

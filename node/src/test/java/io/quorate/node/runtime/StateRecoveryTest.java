@@ -1,0 +1,203 @@
+package io.quorate.node.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.ledger.state.Overlay;
+import io.quorate.ledger.state.Space;
+import io.quorate.ledger.state.StateTree;
+import io.quorate.ledger.state.TreePages;
+import io.quorate.node.config.Chains;
+import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.RocksBlockStore;
+import io.quorate.storage.RocksLimits;
+import io.quorate.storage.StateView;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The store writes the ledger's state late, and its tree only at checkpoints. No crash may show that. */
+class StateRecoveryTest {
+    private static final int KEYS = 2_000;
+
+    @TempDir
+    Path directory;
+
+    private final Genesis genesis = Chains.load("local4");
+    private final List<Hash> roots = new ArrayList<>();
+    private final MemoryBlockStore neverCrashed = new MemoryBlockStore();
+
+    @Test
+    void aStoreThatLostPowerAHundredTimesHasTheRootsOfOneThatNeverDid() throws IOException {
+        Random random = new Random(1);
+        int losses = 0;
+        long written = -1;
+        long durable = -1;
+        for (int crash = 0; crash < 100; crash++) {
+            long syncedBytes;
+            try (BasePath base = BasePath.open(directory);
+                    RocksBlockStore store = open(base)) {
+                assertThat(height(store)).as("crash %d", crash).isBetween(durable, written);
+                losses += height(store) < written ? 1 : 0;
+                grow(store, 1 + random.nextInt(3));
+                store.sync();
+                durable = height(store);
+                syncedBytes = Files.size(newest(".log"));
+                if (random.nextInt(4) == 0) {
+                    // The crash may then undo the cut of the log, so that its changes are applied twice.
+                    checkpoint(store);
+                }
+                grow(store, random.nextInt(3));
+                written = height(store);
+            }
+            try (FileChannel log = FileChannel.open(newest(".log"), StandardOpenOption.WRITE)) {
+                log.truncate(random.nextBoolean() ? syncedBytes : random.nextLong(syncedBytes, log.size() + 1));
+            }
+            // A checkpoint that was cut in the middle.
+            Files.write(directory.resolve("db/ingested"), new byte[random.nextInt(10_000)]);
+        }
+        assertThat(losses).isGreaterThan(30);
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 5);
+            for (int number = 0; number < KEYS; number++) {
+                StateKey key = Space.VALUE.numbered(number);
+                assertThat(store.state().get(key).map(Bytes::of))
+                        .isEqualTo(neverCrashed.state().get(key).map(Bytes::of));
+                assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
+            }
+        }
+    }
+
+    @Test
+    void aDamagedCheckpointStopsTheStartAndSaysWhatToDo() throws IOException {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 3);
+            checkpoint(store);
+        }
+        Path table = newest(".sst");
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[100] ^= 1;
+        Files.write(table, bytes);
+
+        assertRefused("checksum");
+    }
+
+    @Test
+    void aStateThatIsNotThatOfTheHeadStopsTheStart() {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 3);
+            commit(store, Hash.ZERO, StateChanges.NONE);
+        }
+
+        assertRefused("its state is not that after block 3");
+    }
+
+    private void assertRefused(String reason) {
+        try (BasePath base = BasePath.open(directory)) {
+            assertThatThrownBy(() -> open(base))
+                    .isInstanceOf(StorageException.class)
+                    .hasMessageContainingAll("is damaged", reason, "move that directory away");
+        }
+    }
+
+    private RocksBlockStore open(BasePath base) {
+        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+    }
+
+    private static void checkpoint(RocksBlockStore store) {
+        CompletableFuture<StateView> written = new CompletableFuture<>();
+        store.snapshotOnDisk(written::complete);
+        written.join().close();
+    }
+
+    private Path newest(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(directory.resolve("db"))) {
+            return files.filter(file -> file.toString().endsWith(suffix))
+                    .max(Path::compareTo)
+                    .orElseThrow();
+        }
+    }
+
+    private void grow(BlockStore store, int blocks) {
+        for (int i = 0; i < blocks; i++) {
+            Hash root = addBlock(store);
+            if (height(store) == roots.size()) {
+                roots.add(addBlock(neverCrashed));
+            }
+            assertThat(root).isEqualTo(roots.get((int) height(store)));
+        }
+    }
+
+    /** Writes and deletes keys that follow from the height. */
+    private Hash addBlock(BlockStore store) {
+        Random random = new Random(height(store));
+        Overlay overlay = new Overlay(store.state());
+        for (int i = 0; i < 20; i++) {
+            overlay.delete(Space.VALUE.numbered(random.nextInt(KEYS)));
+            overlay.put(Space.VALUE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(200)]);
+        }
+        Hash root = StateTree.update(overlay);
+        commit(store, root, new StateChanges(overlay.changes()));
+        return root;
+    }
+
+    private void commit(BlockStore store, Hash root, StateChanges changes) {
+        Hash set = genesis.validators().hash();
+        BlockId parent = store.head().map(head -> head.block().id()).orElse(new BlockId(Hash.ZERO));
+        Block block = Block.of(
+                new BlockHeader(
+                        BlockHeader.VERSION,
+                        genesis.chain(),
+                        new Epoch(1),
+                        new Height(height(store) + 1),
+                        parent,
+                        new ValidatorIndex(0),
+                        BlockTime.EPOCH,
+                        0,
+                        0,
+                        0,
+                        Hash.ZERO,
+                        Hash.ZERO,
+                        root,
+                        set,
+                        set),
+                List.of());
+        Optional<BlockStore.EpochStart> epoch = store.head().isPresent()
+                ? Optional.empty()
+                : Optional.of(new BlockStore.EpochStart(
+                        new Epoch(1), block.id(), Height.ZERO, BlockTime.EPOCH, root, genesis.validators()));
+        store.commit(new BlockStore.Commit(block, List.of(), changes, List.of(), Optional.empty(), epoch, List.of()));
+    }
+
+    private static long height(BlockStore store) {
+        return store.head().map(head -> head.block().height().number()).orElse(-1L);
+    }
+}

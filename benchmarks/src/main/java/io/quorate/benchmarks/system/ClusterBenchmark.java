@@ -113,7 +113,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     private void measure(Row row, String prefix, Figures figures) throws IOException, InterruptedException {
         Row.Effort effort =
-                brief ? new Row.Effort(Duration.ofSeconds(6), 4) : new Row.Effort(Duration.ofSeconds(15), 7);
+                brief ? new Row.Effort(Duration.ofSeconds(6), 4) : new Row.Effort(Duration.ofSeconds(10), 7);
         for (int run = 0; run < runs.orElse(brief ? 1 : 5); run++) {
             for (int i = 0; i < clusters.size(); i++) {
                 int index = i;

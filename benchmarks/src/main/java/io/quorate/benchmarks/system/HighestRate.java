@@ -2,16 +2,17 @@ package io.quorate.benchmarks.system;
 
 /** Searches the highest rate that a network holds: says which to try next. */
 final class HighestRate {
-    /** Factor between attempts until one held and one did not. */
-    private static final double STRIDE = 1.4;
+    private static final double CLOSE = 1.08;
 
-    private static final double CLOSE = 1.03;
+    /** Factor between attempts until one held and one did not. */
+    private final double stride;
 
     private double held;
     private double failed = Double.POSITIVE_INFINITY;
     private double next;
 
-    HighestRate(double first) {
+    HighestRate(double first, double stride) {
+        this.stride = stride;
         this.next = first;
     }
 
@@ -27,13 +28,13 @@ final class HighestRate {
             failed = next;
         }
         if (held == 0) {
-            next = failed / STRIDE;
+            next = failed / stride;
         } else {
-            next = Double.isInfinite(failed) ? held * STRIDE : Math.sqrt(held * failed);
+            next = Double.isInfinite(failed) ? held * stride : Math.sqrt(held * failed);
         }
     }
 
-    /** Whether the lowest rate that failed is within three percent of the highest that held. */
+    /** Whether the lowest rate that failed is within eight percent of the highest that held. */
     boolean isClose() {
         return failed <= held * CLOSE;
     }

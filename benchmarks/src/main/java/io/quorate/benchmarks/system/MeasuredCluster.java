@@ -42,6 +42,9 @@ final class MeasuredCluster {
     /** The chain, unless another one is chosen. */
     static final String CHAIN = "local4";
 
+    /** The rate that the last search found; 0 if none. */
+    double highestRate;
+
     private final Path build;
     private final String chain;
     private final TemporaryDirectory directory;
@@ -224,7 +227,7 @@ final class MeasuredCluster {
     /** Writes until there are this many keys. */
     void fill(long wanted) throws IOException, InterruptedException {
         while (keys < wanted) {
-            var unused = load(Duration.ZERO, Duration.ofSeconds(20), "--clients", "1000", "--operations", "16");
+            var unused = load(Duration.ZERO, Duration.ofSeconds(20), "--clients", "600", "--operations", "32");
         }
     }
 

@@ -19,7 +19,7 @@ enum Row {
 
     private static final int LAST = MeasuredCluster.SIZE - 1;
     private static final double MAX_P99_MILLIS = 250;
-    private static final Duration WARMUP = Duration.ofSeconds(4);
+    private static final Duration WARMUP = Duration.ofSeconds(3);
 
     /**
      * How long to measure.
@@ -62,9 +62,13 @@ enum Row {
 
     private static void transactions(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
-        double closed =
-                cluster.load(WARMUP, effort.step(), "--clients", CLIENTS).rate();
-        HighestRate search = new HighestRate(closed * 0.8);
+        // A further run begins where the last one ended, and takes small steps.
+        HighestRate search = cluster.highestRate > 0
+                ? new HighestRate(cluster.highestRate, 1.075)
+                : new HighestRate(
+                        cluster.load(WARMUP, effort.step(), "--clients", CLIENTS)
+                                .rate(),
+                        1.3);
         Load best = Load.NONE;
         for (int i = 0; i < effort.attempts() && !search.isClose(); i++) {
             Load load = cluster.load(WARMUP, effort.step(), "--rate", String.valueOf(Math.round(search.next())));
@@ -72,6 +76,7 @@ enum Row {
             search.tried(held);
             best = held ? load : best;
         }
+        cluster.highestRate = best.rate();
         sink.add("transactions/s, p99 under 250 ms", best.rate());
         sink.add("CPU of all validators a transaction at that rate, us", best.micros());
     }
@@ -116,7 +121,7 @@ enum Row {
         cluster.kill(LAST);
         long from = cluster.height(0);
         long start = System.nanoTime();
-        Load load = cluster.load(Duration.ZERO, effort.step().multipliedBy(4), "--clients", CLIENTS);
+        Load load = cluster.load(Duration.ZERO, effort.step().multipliedBy(2), "--clients", CLIENTS);
         long target = cluster.height(0);
         double live = (target - from) * 1e9 / (System.nanoTime() - start);
         cluster.start(LAST);

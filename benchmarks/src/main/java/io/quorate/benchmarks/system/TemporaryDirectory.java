@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.system;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,10 +25,16 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
     }
 
     /** Size of all files. Those that vanish meanwhile count nothing. */
-    long bytes() throws IOException {
-        return content().stream()
-                .mapToLong(file -> file.toFile().isFile() ? file.toFile().length() : 0)
-                .sum();
+    long bytes() {
+        return bytes(path.toFile());
+    }
+
+    /** Files that the database deletes meanwhile count as empty. */
+    private static long bytes(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(TemporaryDirectory::bytes).sum();
     }
 
     @Override

@@ -8,20 +8,20 @@ class HighestRateTest {
     @Test
     void comesCloseFromBelowAndFromAbove() {
         for (double first : new double[] {500, 4_900, 20_000}) {
-            HighestRate search = new HighestRate(first);
+            HighestRate search = new HighestRate(first, 1.4);
             double best = 0;
             for (int i = 0; i < 12 && !search.isClose(); i++) {
                 boolean holds = search.next() <= 5_000;
                 best = holds ? search.next() : best;
                 search.tried(holds);
             }
-            assertThat(best).isBetween(4_850.0, 5_000.0);
+            assertThat(best).isBetween(5_000 / 1.08, 5_000.0);
         }
     }
 
     @Test
     void goesOnDownwardsWhileNoRateHolds() {
-        HighestRate search = new HighestRate(1_400);
+        HighestRate search = new HighestRate(1_400, 1.4);
         search.tried(false);
         search.tried(false);
 

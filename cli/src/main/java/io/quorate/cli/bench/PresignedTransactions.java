@@ -9,6 +9,8 @@ import java.util.function.Supplier;
  * the queue is empty, the caller signs one itself. Thread-safe.
  */
 final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCloseable {
+    private static final long REFILL_MILLIS = 10;
+
     private final Supplier<SignedTransaction> maker;
     private final BlockingQueue<SignedTransaction> ready;
     private final Thread signer;
@@ -33,7 +35,11 @@ final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCl
     private void fill() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                ready.put(maker.get());
+                // Not a blocking put: each transaction that is taken would wake this thread.
+                while (ready.remainingCapacity() > 0 && !Thread.currentThread().isInterrupted()) {
+                    ready.add(maker.get());
+                }
+                Thread.sleep(REFILL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -35,7 +35,7 @@ public final class Methods {
                         new DecisionMethods(calls, keys.account(), node, gate),
                         new StateMethods(node),
                         new ValueMethods(node, keys.account(), calls),
-                        new TransactionMethods(node, submitter, workers, timeout, gate),
+                        new TransactionMethods(node, submitter, timeout, gate),
                         new ChainMethods(node),
                         new ArchiveMethods(node),
                         new ReceiptMethods(node, Math.max(1, config.calls().workers() - 1)),

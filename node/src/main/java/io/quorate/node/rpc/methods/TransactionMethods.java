@@ -9,7 +9,6 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
-import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.transport.Origin;
@@ -34,15 +33,14 @@ final class TransactionMethods {
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
-    private final Workers workers;
+
     private final Duration timeout;
     private final RevealGate gate;
 
-    TransactionMethods(
-            NodeService node, TransactionSubmitter submitter, Workers workers, Duration timeout, RevealGate gate) {
+    TransactionMethods(NodeService node, TransactionSubmitter submitter, Duration timeout, RevealGate gate) {
         this.node = node;
         this.submitter = submitter;
-        this.workers = workers;
+
         this.timeout = timeout;
         this.gate = gate;
     }
@@ -127,11 +125,9 @@ final class TransactionMethods {
         TransactionBatch batch =
                 call.batch().shared(TransactionBatch.class, TransactionBatch::new, all -> all.sendTo(node));
         return batch.submit(signed)
-                .thenComposeAsync(
-                        refusal -> refusal.isPresent()
-                                ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refusal.get(), id)))
-                                : finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis)),
-                        workers::finish);
+                .thenCompose(refusal -> refusal.isPresent()
+                        ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refusal.get(), id)))
+                        : finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis)));
     }
 
     /** Waits for an accepted transaction. If it is not final in time, it is reported as pending, not as an error. */

@@ -94,10 +94,11 @@ final class TransactionSubmitter {
                 refusal.ifPresent(why -> ending.complete(new Ending.Refused(why)));
             }
         });
-        return answer;
+        // The caller goes on by reading the state, which must not delay the node's other events.
+        return answer.whenCompleteAsync((outcome, fault) -> {}, workers::finish);
     }
 
-    /** Waits for any transaction on behalf of a client. */
+    /** Waits for any transaction on behalf of a client. No further thread is woken for the answer. */
     CompletableFuture<Ending> await(Origin from, TransactionId id, Duration timeout) {
         CompletableFuture<Ending> ending = new CompletableFuture<>();
         Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> ending.complete(new Ending.Overloaded()));
@@ -125,11 +126,9 @@ final class TransactionSubmitter {
         // A transaction that is final already completes the call here, even if the timeout is 0.
         var unused = whenFinal.thenAccept(done -> ending.complete(new Ending.Final(done)));
         return ending.completeOnTimeout(new Ending.TimeUp(), timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .whenCompleteAsync(
-                        (outcome, fault) -> {
-                            whenFinal.cancel(false);
-                            release.run();
-                        },
-                        workers::finish);
+                .whenComplete((outcome, fault) -> {
+                    whenFinal.cancel(false);
+                    release.run();
+                });
     }
 }

@@ -43,8 +43,22 @@ public final class TransactionIntake implements Observer {
     private final Executor executor;
     private final BooleanSupplier full;
     private final Predicate<TransactionId> done;
-    private final ConcurrentHashMap<TransactionId, CompletableFuture<Optional<Refusal>>> waiting =
-            new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
+
+    private record Waiting(CompletableFuture<Optional<Refusal>> result, Group group) {}
+
+    /** Transactions that were submitted together. They are answered together, which wakes a thread only once. */
+    private final class Group {
+        private final List<Transaction> transactions = new ArrayList<>();
+        private final List<Runnable> answers = new ArrayList<>();
+
+        synchronized void answer(Runnable answer) {
+            answers.add(answer);
+            if (answers.size() == transactions.size()) {
+                executor.execute(() -> answers.forEach(Runnable::run));
+            }
+        }
+    }
 
     /**
      * Creates the intake.
@@ -70,7 +84,7 @@ public final class TransactionIntake implements Observer {
         List<Boolean> finalized = transactions.stream()
                 .map(transaction -> done.test(transaction.id()))
                 .toList();
-        List<Transaction> news = new ArrayList<>();
+        Group news = new Group();
         List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
         for (int i = 0; i < transactions.size(); i++) {
             answers.add(
@@ -78,11 +92,11 @@ public final class TransactionIntake implements Observer {
                             ? CompletableFuture.completedFuture(Optional.empty())
                             : admit(transactions.get(i), news));
         }
-        check(news);
+        check(news.transactions);
         return answers;
     }
 
-    private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, List<Transaction> news) {
+    private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group news) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
         }
@@ -90,11 +104,11 @@ public final class TransactionIntake implements Observer {
             return CompletableFuture.completedFuture(Optional.of(FULL));
         }
         CompletableFuture<Optional<Refusal>> result = new CompletableFuture<>();
-        CompletableFuture<Optional<Refusal>> other = waiting.putIfAbsent(transaction.id(), result);
+        Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, news));
         if (other != null) {
-            return other.copy();
+            return other.result().copy();
         }
-        news.add(transaction);
+        news.transactions.add(transaction);
         return result.copy();
     }
 
@@ -130,9 +144,13 @@ public final class TransactionIntake implements Observer {
     }
 
     private void complete(TransactionId id, Optional<Refusal> refusal) {
-        CompletableFuture<Optional<Refusal>> future = waiting.remove(id);
-        if (future != null) {
-            executor.execute(() -> future.complete(refusal));
+        Waiting one = waiting.remove(id);
+        if (one != null) {
+            if (refusal.isPresent()) {
+                // A refusal does not wait for the others.
+                executor.execute(() -> one.result().complete(refusal));
+            }
+            one.group().answer(() -> one.result().complete(refusal));
         }
     }
 }

@@ -121,9 +121,11 @@ class TransactionIntakeTest {
                                 .containsExactly(transaction(2), transaction(4)));
         assertThat(inbox.isEmpty()).isTrue();
 
+        assertThat(answers.get(2)).isNotDone();
         transactionIntake.submitted(transaction(2).id(), Optional.empty());
+        transactionIntake.submitted(transaction(4).id(), Optional.of(new Refusal("EXPIRED", "late")));
         assertThat(answers.get(0)).isCompletedWithValue(Optional.empty());
         assertThat(answers.get(4)).as("a duplicate in the group").isCompletedWithValue(Optional.empty());
-        assertThat(answers.get(2)).isNotDone();
+        assertThat(answers.get(2)).isCompletedWithValue(Optional.of(new Refusal("EXPIRED", "late")));
     }
 }

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BasePath implements AutoCloseable {
     /** Version of the directory layout that this code reads and writes. */
-    static final int FORMAT = 5;
+    static final int FORMAT = 6;
+
+    /** The format in which each block wrote the state column. It is read as it is, and raised by the first write. */
+    private static final int FORMAT_BEFORE = 5;
 
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate base path ";
@@ -211,12 +214,17 @@ public final class BasePath implements AutoCloseable {
         return pid.isEmpty() ? "unknown" : pid;
     }
 
+    /** Called before the database is written: older programs would take its last checkpoint for the newest state. */
+    void raiseFormat() {
+        writeDurably(root, FORMAT_FILE, FORMAT_PREFIX + FORMAT + "\n");
+    }
+
     private static void checkFormat(Path root) {
         Path file = root.resolve(FORMAT_FILE);
         String known = FORMAT_PREFIX + FORMAT;
         try {
             String found = readSmall(file).strip();
-            if (!found.equals(known)) {
+            if (!found.equals(known) && !found.equals(FORMAT_PREFIX + FORMAT_BEFORE)) {
                 throw new StorageException("base path " + root + " has format '" + found + "' but this program knows '"
                         + known + "': use the version of quorate that wrote it, or choose another --base-path");
             }

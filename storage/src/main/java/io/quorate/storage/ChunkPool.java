@@ -6,18 +6,27 @@ import java.util.Deque;
 
 /**
  * Hands out memory outside Java's heap, and uses it again when it comes back. Java itself would free it only at a full
- * garbage collection. The pool is as large as the most that was in use at one time. Thread-safe.
+ * garbage collection. The pool is as large as the most that was in use at one time, up to a limit.
+ * Thread-safe.
  */
 final class ChunkPool {
     static final int CHUNK_BYTES = 1 << 20;
 
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
 
-    /** A chunk of at least this size, with any content. The rare chunk above the usual size is on the heap. */
+    private long unallocated;
+
+    /** A pool that takes about this much memory outside the heap at most. */
+    ChunkPool(long maxBytes) {
+        this.unallocated = maxBytes;
+    }
+
+    /** A chunk of at least this size, with any content. Chunks above the usual size or the limit are on the heap. */
     synchronized ByteBuffer take(int bytes) {
-        if (bytes > CHUNK_BYTES) {
-            return ByteBuffer.allocate(bytes);
+        if (bytes > CHUNK_BYTES || (free.isEmpty() && unallocated <= 0)) {
+            return ByteBuffer.allocate(Math.max(bytes, CHUNK_BYTES));
         }
+        unallocated -= free.isEmpty() ? CHUNK_BYTES : 0;
         return free.isEmpty() ? ByteBuffer.allocateDirect(CHUNK_BYTES) : free.pop();
     }
 

@@ -20,8 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The newest state: the values that recent blocks changed are in memory, all others in the state column.
@@ -44,7 +47,7 @@ final class RecentState implements AutoCloseable {
 
     private final Database database;
     private final StateIndex index;
-    private final ChunkPool pool = new ChunkPool();
+    private final ChunkPool pool;
     private final long layerBytes;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "state");
@@ -52,14 +55,17 @@ final class RecentState implements AutoCloseable {
         return thread;
     });
 
-    /** Held while the log is cut. */
-    private final Object cutting = new Object();
+    /** Copies of the database share it; a cut of the log holds it alone. */
+    private final ReadWriteLock cutting = new ReentrantReadWriteLock();
 
     /** The heights of the open views, with their number. */
     private final TreeMap<Long, Integer> viewed = new TreeMap<>();
 
-    /** The changes since the last checkpoint; behind them those of a checkpoint that is being written. */
-    private volatile List<StateLayer> layers = List.of(new StateLayer(pool));
+    /** The changes since the last checkpoint; behind them those of checkpoints that are not written yet. */
+    private volatile List<StateLayer> layers;
+
+    /** Only the reads of this thread are remembered, so that clients cannot cause checkpoints. */
+    private volatile Thread committer = Thread.currentThread();
 
     private long height;
 
@@ -77,6 +83,8 @@ final class RecentState implements AutoCloseable {
     RecentState(Database database, StateIndex index, Height height, long maxBytes) {
         this.database = database;
         this.index = index;
+        this.pool = new ChunkPool(maxBytes + maxBytes / 2);
+        this.layers = List.of(new StateLayer(pool));
         // Validators execute the same blocks. They should not all write their checkpoints at the same moment.
         this.layerBytes = maxBytes - ThreadLocalRandom.current().nextLong(maxBytes / 5);
         this.height = height.number();
@@ -116,7 +124,7 @@ final class RecentState implements AutoCloseable {
         byte[] bytes = key.toBytes();
         List<StateLayer> seen = layers;
         for (StateLayer layer : seen) {
-            Optional<Optional<byte[]>> found = layer.get(bytes, Long.MAX_VALUE);
+            Optional<Optional<byte[]>> found = layer.newest(bytes);
             if (found.isPresent()) {
                 return found.get();
             }
@@ -124,7 +132,9 @@ final class RecentState implements AutoCloseable {
         // A layer leaves after the database holds it, so nothing is missed in between.
         Optional<byte[]> stored = database.get(Column.STATE, bytes);
         // A block that reads a page of the index writes it, too.
-        if (!index.contains(key) && seen.get(0).bytes() < layerBytes) {
+        if (Thread.currentThread().equals(committer)
+                && !index.contains(key)
+                && seen.get(0).bytes() < layerBytes) {
             seen.get(0).remember(bytes, stored);
         }
         return stored;
@@ -137,6 +147,7 @@ final class RecentState implements AutoCloseable {
      * @throws StorageException if the last checkpoint failed
      */
     void commit(Height block, StateChanges changes, long logged) {
+        committer = Thread.currentThread();
         Future<?> last = checkpoint;
         long taken = Math.max(layers.get(0).bytes(), LOG_WEIGHT * log);
         // If the disk is slower than the chain, the chain waits. This bounds the memory.
@@ -162,28 +173,32 @@ final class RecentState implements AutoCloseable {
     }
 
     /**
-     * Hands the newest layer to the writer. Waits while the one before is still being written.
+     * Hands the newest layer to the writer. Waits only if the writer has two layers already.
      *
      * @param reader gets a view of the state after the newest block, on the writer's thread, once it is written. This
      *     view takes no memory, however long it is open
      */
     void beginCheckpoint(Consumer<StateView> reader) {
-        do {
+        while (!tryBeginCheckpoint(reader)) {
             await(checkpoint);
-        } while (!tryBeginCheckpoint(reader));
+        }
     }
 
     private synchronized boolean tryBeginCheckpoint(Consumer<StateView> reader) {
         requireOpen();
-        if (layers.size() > 1) {
+        if (layers.size() > 2) {
             return false;
         }
         StateLayer full = layers.get(0);
         long last = height;
         full.freeze();
         log = 0;
-        layers = List.of(new StateLayer(pool), full);
-        checkpoint = writer.submit(() -> write(full, last, reader));
+        layers = Stream.concat(Stream.of(new StateLayer(pool)), layers.stream()).toList();
+        Future<?> before = checkpoint;
+        checkpoint = writer.submit(() -> {
+            await(before); // if that one failed, its log must stay
+            write(full, last, reader);
+        });
         return true;
     }
 
@@ -192,8 +207,11 @@ final class RecentState implements AutoCloseable {
      * changes in it.
      */
     void keepingLog(Runnable task) {
-        synchronized (cutting) {
+        cutting.readLock().lock();
+        try {
             task.run();
+        } finally {
+            cutting.readLock().unlock();
         }
     }
 
@@ -201,19 +219,20 @@ final class RecentState implements AutoCloseable {
         // After a power loss the state must not be ahead of the blocks.
         database.sync();
         database.ingest(Column.STATE, layer.changes());
-        synchronized (cutting) {
-            try (Database.Changes changed = database.new Changes()) {
-                changed.deleteBelow(Column.RECENT, Records.key(new Height(last + 1)));
-                changed.write();
-            }
+        cutting.writeLock().lock();
+        try (Database.Changes changed = database.new Changes()) {
+            changed.deleteBelow(Column.RECENT, Records.key(new Height(last + 1)));
+            changed.write();
+        } finally {
+            cutting.writeLock().unlock();
         }
         if (reader != NOBODY) {
             reader.accept(new StateView(database.view(), new Values(List.of(), last), () -> {}));
         }
         synchronized (this) {
-            layers = List.of(layers.get(0));
+            layers = List.copyOf(layers.subList(0, layers.size() - 1));
         }
-        layer.release();
+        layer.retire();
     }
 
     private void requireOpen() {

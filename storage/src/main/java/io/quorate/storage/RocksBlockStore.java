@@ -113,6 +113,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
      */
     public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+        base.raiseFormat();
         return open(base, chain, Database.open(base.database(), base.nativeLibraries(), limits), index);
     }
 

@@ -47,6 +47,7 @@ final class StateLayer {
     private int end = ChunkPool.CHUNK_BYTES;
     private volatile long bytes;
     private boolean frozen;
+    private boolean retired;
     private int holders = 1;
 
     StateLayer(ChunkPool pool) {
@@ -65,6 +66,17 @@ final class StateLayer {
             entry = field(entry, OLDER);
         }
         return entry == NONE ? Optional.empty() : Optional.of(value(entry));
+    }
+
+    /** The newest value of a key; empty if no entry tells, or the database may have a newer one. */
+    synchronized Optional<Optional<byte[]>> newest(byte[] key) {
+        return retired ? Optional.empty() : get(key, Long.MAX_VALUE);
+    }
+
+    /** Called when the database holds the entries. Only views use them from then on. */
+    synchronized void retire() {
+        retired = true;
+        release();
     }
 
     /** Keeps a value that was read from the database, unless a block has written the key meanwhile. */

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,9 @@ class RecentStateTest {
                 List<Seen> views = new ArrayList<>();
                 for (int height = 1; height <= 300; height++) {
                     recent.commit(new Height(height), randomChanges(random, state), 0);
+                    if (random.nextInt(20) == 0) {
+                        recent.beginCheckpoint(StateView::close);
+                    }
                     if (random.nextInt(5) == 0) {
                         views.add(new Seen(recent.view(), new TreeMap<>(state)));
                     }
@@ -63,7 +68,7 @@ class RecentStateTest {
     void aTableThatACrashLeftWithTwoNamesIsNotOverwritten() throws IOException {
         Path db = directory.resolve("db");
         try (Database database = Database.open(db, directory, RocksLimits.SMALL);
-                RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, Long.MAX_VALUE)) {
+                RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 1 << 20)) {
             recent.commit(new Height(1), put(1), 0);
             recent.checkpoint();
             try (Stream<Path> tables =
@@ -76,6 +81,20 @@ class RecentStateTest {
         try (Database database = Database.open(db, directory, RocksLimits.SMALL)) {
             assertThat(database.get(Column.STATE, key(1).toBytes())).isPresent();
             assertThat(database.get(Column.STATE, key(2).toBytes())).isPresent();
+        }
+    }
+
+    @Test
+    void readsOfClientsCauseNoCheckpoint() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            try (RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 50_000)) {
+                recent.commit(new Height(1), put(1), 0);
+                CompletableFuture.runAsync(
+                                () -> IntStream.range(0, 5_000).forEach(i -> recent.get(StateKey.of("absent " + i))))
+                        .join();
+                recent.commit(new Height(2), put(2), 0);
+            }
+            assertThat(database.get(Column.STATE, key(1).toBytes())).isEmpty();
         }
     }
 

@@ -120,6 +120,16 @@ class StateRecoveryTest {
         assertRefused("its state is not that after block 3");
     }
 
+    @Test
+    void theFormatBeforeIsReadAndTheFirstWriteShutsOlderProgramsOut() throws IOException {
+        Path format = Files.writeString(directory.resolve("format"), "quorate base path 5\n");
+        try (BasePath base = BasePath.open(directory)) {
+            assertThat(format).hasContent("quorate base path 5");
+            open(base).close();
+            assertThat(format).hasContent("quorate base path 6");
+        }
+    }
+
     private void assertRefused(String reason) {
         try (BasePath base = BasePath.open(directory)) {
             assertThatThrownBy(() -> open(base))

@@ -128,7 +128,7 @@ final class SignedCalls {
                     .map(CompletableFuture::completedFuture)
                     .orElseGet(() -> start((Ready) operation, batch, endings)));
         }
-        batch.sendTo(node);
+        submitter.submit(batch);
         return CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
                     attempt.ifPresent(admitted -> report(admitted, endings));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** Collects transactions and submits them together, so that they get into one block if they fit. Not thread-safe. */
 final class TransactionBatch {
@@ -21,25 +22,31 @@ final class TransactionBatch {
         return answer;
     }
 
-    /** Submits the collected transactions. Never throws: exceptions complete the affected futures. */
-    void sendTo(NodeService node) {
+    /**
+     * Submits the collected transactions. Never throws: exceptions complete the affected futures.
+     *
+     * @param executor completes all futures in one task
+     */
+    void sendTo(NodeService node, Executor executor) {
         if (transactions.isEmpty()) {
             return;
         }
         try {
             List<CompletableFuture<Optional<Refusal>>> submitted = node.submit(List.copyOf(transactions));
-            for (int i = 0; i < submitted.size(); i++) {
-                CompletableFuture<Optional<Refusal>> answer = answers.get(i);
-                var unused = submitted.get(i).whenComplete((refusal, fault) -> {
-                    if (fault != null) {
-                        answer.completeExceptionally(fault);
-                    } else {
-                        answer.complete(refusal);
-                    }
-                });
-            }
+            var unused = CompletableFuture.allOf(submitted.toArray(CompletableFuture<?>[]::new))
+                    .whenCompleteAsync((all, fault) -> answer(submitted), executor);
         } catch (RuntimeException | Error fault) {
             answers.forEach(answer -> answer.completeExceptionally(fault));
+        }
+    }
+
+    private void answer(List<CompletableFuture<Optional<Refusal>>> submitted) {
+        for (int i = 0; i < submitted.size(); i++) {
+            CompletableFuture<Optional<Refusal>> answer = answers.get(i);
+            var unused = submitted
+                    .get(i)
+                    .handle((refusal, fault) ->
+                            fault == null ? answer.complete(refusal) : answer.completeExceptionally(fault));
         }
     }
 }

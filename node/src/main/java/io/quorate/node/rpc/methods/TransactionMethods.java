@@ -122,8 +122,7 @@ final class TransactionMethods {
         gate.check(signed);
         TransactionId id = signed.id();
         // All transactions of one body are submitted, and sent to peers, together.
-        TransactionBatch batch =
-                call.batch().shared(TransactionBatch.class, TransactionBatch::new, all -> all.sendTo(node));
+        TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
         return batch.submit(signed)
                 .thenCompose(refusal -> refusal.isPresent()
                         ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refusal.get(), id)))

@@ -98,6 +98,11 @@ final class TransactionSubmitter {
         return answer.whenCompleteAsync((outcome, fault) -> {}, workers::finish);
     }
 
+    /** Submits a batch. What follows its admission runs on a thread of the RPC. */
+    void submit(TransactionBatch batch) {
+        batch.sendTo(node, workers::finish);
+    }
+
     /** Waits for any transaction on behalf of a client. No further thread is woken for the answer. */
     CompletableFuture<Ending> await(Origin from, TransactionId id, Duration timeout) {
         CompletableFuture<Ending> ending = new CompletableFuture<>();

@@ -132,12 +132,26 @@ public final class Ledger implements Application {
         Verifier verifier = Verifier.of(genesis, votes, transactions);
         TreeMap<PublicKey, Long> weights = new TreeMap<>();
         genesis.ledger().weights().forEach(granted -> weights.put(granted.key(), granted.weight()));
-        return new Ledger(
-                new LedgerRules(genesis.ledger(), weights, genesis.chain(), genesis.staking(), votes, verifier));
+        return new Ledger(new LedgerRules(
+                genesis.ledger(),
+                weights,
+                genesis.chain(),
+                genesis.restart().map(Genesis.Restart::chain),
+                genesis.staking(),
+                votes,
+                verifier));
     }
 
     @Override
     public Execution genesis(Genesis genesis) {
+        return genesis.restart()
+                .map(restart -> new Execution(
+                        restart.stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators()))
+                .orElseGet(() -> executed(firstEntries(genesis), List.of(), List.of(), genesis.validators()));
+    }
+
+    /** The entries that follow from a genesis file alone. */
+    static Overlay firstEntries(Genesis genesis) {
         Overlay overlay = new Overlay(key -> Optional.empty());
         for (Genesis.Member member : genesis.members()) {
             ConsensusKeys.bind(overlay, member.consensusKey(), member.accountKey());
@@ -153,7 +167,7 @@ public final class Ledger implements Application {
         Summary.EMPTY.store(overlay);
         // consensus.md, Epochs: the genesis block is all of epoch 0
         PastSets.first(overlay, Epoch.ZERO.next(), genesis.validators());
-        return executed(overlay, List.of(), List.of(), genesis.validators());
+        return overlay;
     }
 
     @Override

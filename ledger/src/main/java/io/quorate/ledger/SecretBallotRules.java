@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.RevealBallot;
 import io.quorate.ledger.accounts.Usage;
@@ -12,6 +11,7 @@ import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Executes CommitBallot and RevealBallot. See ledger.md, Secret ballots. Checks are in the order of {@link
@@ -109,9 +109,11 @@ final class SecretBallotRules {
         if (ballot.reveal().isPresent()) {
             throw FailureCode.ALREADY_VOTED.because(instance + " has revealed its vote already");
         }
-        Hash commitment = Commitment.of(
-                context.rules().chain(), reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce());
-        if (!commitment.equals(ballot.commitment())) {
+        // recovery.md, What a restart keeps: a commitment from before the restart names the old chain
+        if (Stream.concat(Stream.of(context.rules().chain()), context.rules().oldChain().stream())
+                .map(chain ->
+                        Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce()))
+                .noneMatch(ballot.commitment()::equals)) {
             throw FailureCode.INVALID_REVEAL.because(
                     "the value and the nonce are not what " + instance + " committed itself to");
         }

@@ -48,7 +48,7 @@ final class LedgerTestChain {
 
     private static final Signature NO_SIGNATURE = Signature.of(new byte[64]);
 
-    private final Ledger ledger;
+    private Ledger ledger;
     private final Genesis genesis;
     private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -63,7 +63,7 @@ final class LedgerTestChain {
 
     /** A chain with the validators alice, bob and charlie and these stakes. */
     LedgerTestChain(LedgerTerms limits, long alice, long bob, long charlie) {
-        genesis = genesis(time, alice, bob, charlie);
+        genesis = limited(limits, genesis(time, alice, bob, charlie));
         ledger = ledger(limits, genesis);
         Execution execution = ledger.genesis(genesis);
         store(execution.changes());
@@ -75,7 +75,11 @@ final class LedgerTestChain {
     }
 
     static Ledger ledger(LedgerTerms limits, Genesis genesis) {
-        Genesis limited = new Genesis(
+        return Ledger.of(limited(limits, genesis), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+    }
+
+    private static Genesis limited(LedgerTerms limits, Genesis genesis) {
+        return new Genesis(
                 genesis.chain(),
                 genesis.name(),
                 genesis.development(),
@@ -88,7 +92,6 @@ final class LedgerTestChain {
                 genesis.members(),
                 genesis.staking(),
                 limits);
-        return Ledger.of(limited, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
     }
 
     static Genesis genesis(BlockTime time) {
@@ -131,6 +134,11 @@ final class LedgerTestChain {
     Transaction transactionOf(PublicKey sender, BlockTime expiry, List<byte[]> operations) {
         return new Transaction.Draft(CHAIN, sender, new Transaction.Salt(0, salt++), expiry, operations)
                 .signed(NO_SIGNATURE);
+    }
+
+    /** Goes on as a restarted chain with the same validators, whose state is copied in parts of this size. */
+    void restart(int part) {
+        ledger = RestartStateTest.restart(genesis, genesis.members(), entries, part);
     }
 
     /** Sets the time of the next block. */

@@ -69,7 +69,7 @@ final class StakingChain {
     private static final Map<String, Signer> SIGNERS = new ConcurrentHashMap<>();
 
     final Genesis genesis;
-    private final Ledger ledger;
+    private Ledger ledger;
     private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
     private final TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -325,6 +325,13 @@ final class StakingChain {
                         time.plus(Duration.ofMinutes(1)),
                         Arrays.stream(operations).map(Operation::encode).toList())
                 .signed(Signature.of(new byte[64]));
+    }
+
+    /** Goes on as a restarted chain with the first validators of genesis. */
+    void restartWithFirst(int count) {
+        ledger = RestartStateTest.restart(genesis, genesis.members().subList(0, count), entries, 7);
+        epoch = new Epoch(1);
+        sets.put(epoch, ValidatorSet.of(genesis.validators().validators().subList(0, count)));
     }
 
     private void store(Execution execution) {

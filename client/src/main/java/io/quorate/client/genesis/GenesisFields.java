@@ -3,9 +3,11 @@ package io.quorate.client.genesis;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.text.Durations;
 import io.quorate.client.text.Nearest;
+import io.quorate.crypto.hash.Hash;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,6 +70,16 @@ final class GenesisFields {
                     return node.textValue();
                 })
                 .orElse("");
+    }
+
+    Hash hash(String key) {
+        String text = text(key);
+        try {
+            return text.isEmpty() ? Hash.ZERO : Hash.of(HexFormat.of().parseHex(text));
+        } catch (IllegalArgumentException e) {
+            problem(key, "is not " + 2 * Hash.SIZE + " hexadecimal digits");
+            return Hash.ZERO;
+        }
     }
 
     boolean bool(String key) {

@@ -20,7 +20,7 @@ import java.util.List;
 
 /**
  * Reads and writes genesis files, which specify a chain. A file is a JSON object with exactly these keys. Optional are
- * {@code maxBlockOperations}, {@code staking}, {@code ledger} and all keys in the last two; defaults are in
+ * {@code maxBlockOperations}, {@code restart}, {@code staking}, {@code ledger} and all keys in the last two; defaults are in
  * parentheses.
  *
  * <pre>
@@ -56,6 +56,10 @@ import java.util.List;
  *     weights                 weights of instances whose key has no stake account, up to 10,000 (1 each), each
  *       key                   hexadecimal, Ed25519; no two alike, and none that has stake
  *       weight                1 to 2^60; all together at most 2^60
+ *   restart                   only for a chain that begins with the state of another (recovery.md)
+ *     chain                   hexadecimal, the id of the old chain
+ *     height, block           the height and the hexadecimal id of its last block
+ *     stateRoot               hexadecimal, the root of the new chain's first state
  * </pre>
  *
  * <p>The chain id is SHA-256 of the ASCII text {@code quorate.genesis.v1} followed by the file's exact bytes: files
@@ -119,6 +123,7 @@ public final class GenesisFormat {
         if (!genesis.ledger().equals(LedgerTerms.DEFAULT)) {
             write(genesis.ledger(), root.putObject("ledger"));
         }
+        genesis.restart().ifPresent(restart -> root.set("restart", tree(restart)));
         return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
@@ -134,6 +139,16 @@ public final class GenesisFormat {
                     .put("stake", member.stake().units());
         }
         return validators;
+    }
+
+    /** The origin of a restarted chain as in a genesis file. */
+    public static ObjectNode tree(Genesis.Restart restart) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("chain", restart.chain().hash().toHex())
+                .put("height", restart.height().number())
+                .put("block", restart.block().hash().toHex())
+                .put("stateRoot", restart.stateRoot().toHex());
     }
 
     /** The rules of stake as in a genesis file. */

@@ -14,10 +14,12 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
@@ -30,6 +32,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,7 +56,8 @@ final class GenesisReader {
             "maxBlockBytes",
             "maxBlockTransactions",
             "validators");
-    private static final List<String> OPTIONAL_KEYS = List.of("maxBlockOperations", "staking", "ledger");
+    private static final List<String> OPTIONAL_KEYS = List.of("maxBlockOperations", "staking", "ledger", "restart");
+    private static final List<String> RESTART_KEYS = List.of("chain", "height", "block", "stateRoot");
     private static final List<String> STAKING_KEYS =
             List.of("equivocationPenalty", "invalidProposalPenalty", "reputation", "age", "allotments");
     private static final List<String> ALLOTMENT_KEYS = List.of("accountKey", "stake");
@@ -109,6 +113,7 @@ final class GenesisReader {
         LedgerTerms ledger = root.object("ledger")
                 .map(node -> ledger(node, root, members, staking, development))
                 .orElse(LedgerTerms.DEFAULT);
+        Optional<Genesis.Restart> restart = root.object("restart").map(this::restart);
         if (!problems.isEmpty()) {
             throw new GenesisException(firstProblems());
         }
@@ -124,8 +129,18 @@ final class GenesisReader {
                 new BlockLimits(maxBytes, maxTransactions, maxOperations),
                 members,
                 staking,
-                ledger);
+                ledger,
+                restart);
         return checkLimits(genesis, scheme);
+    }
+
+    private Genesis.Restart restart(JsonNode node) {
+        GenesisFields fields = new GenesisFields(source + ": restart.", node, RESTART_KEYS, problems);
+        return new Genesis.Restart(
+                new ChainId(fields.hash("chain")),
+                new Height(fields.integer("height", 1, Long.MAX_VALUE)),
+                new BlockId(fields.hash("block")),
+                fields.hash("stateRoot"));
     }
 
     /**

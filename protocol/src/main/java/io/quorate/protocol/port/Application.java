@@ -25,7 +25,7 @@ public interface Application {
      */
     int MAX_ACCUSATIONS = 16;
 
-    /** Creates the state of the genesis block. */
+    /** Creates the state of the genesis block. For a restarted chain it gives only the root: the store has the state. */
     Execution genesis(Genesis genesis);
 
     /** Executes a block's transactions on the parent's state. Their signatures were verified before. */

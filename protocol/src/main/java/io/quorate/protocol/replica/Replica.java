@@ -100,6 +100,9 @@ public final class Replica implements Ingress.Knowledge {
         this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         if (replicaPorts.store().head().isEmpty()) {
+            if (config.genesis().restart().isPresent()) {
+                throw new IllegalStateException("the store lacks the state that the restarted chain begins with");
+            }
             replicaPorts.store().commit(GenesisBlock.of(config.genesis(), replicaPorts.application()));
             replicaPorts.store().sync();
         }

@@ -32,6 +32,7 @@ enum Command {
     GENESIS,
     TESTNET,
     SNAPSHOT,
+    RESTART,
     FORENSICS,
     INSPECT,
     BENCH,
@@ -74,6 +75,7 @@ enum Command {
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);
             case SNAPSHOT -> new SnapshotCommand(terminal);
+            case RESTART -> new RestartCommand(terminal);
             case FORENSICS -> new ForensicsCommand(terminal);
             case INSPECT -> new InspectCommand(terminal);
             case BENCH -> new BenchCommand(terminal.out(), terminal.err(), terminal.interactive());

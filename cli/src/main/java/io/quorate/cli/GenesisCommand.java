@@ -5,7 +5,6 @@ import io.quorate.client.genesis.GenesisFormat;
 import io.quorate.client.text.Durations;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
@@ -62,11 +61,7 @@ record GenesisCommand(Terminal terminal) {
     int create(
             @Option(names = "--name", defaultValue = "local", paramLabel = "NAME", description = "Of the chain.")
                     String name,
-            @Option(
-                            names = "--validator",
-                            paramLabel = "NAME=CONSENSUSKEY,ACCOUNTKEY[,STAKE]",
-                            description = "One validator; give it once for each. The stake is 100 if not given.")
-                    Optional<List<String>> validators,
+            @Mixin MemberOptions validators,
             @Option(
                             names = "--development",
                             paramLabel = "N",
@@ -103,7 +98,7 @@ record GenesisCommand(Terminal terminal) {
         SignatureScheme scheme = votes.scheme();
         List<Genesis.Member> members = new ArrayList<>();
         development.ifPresent(count -> members.addAll(developmentMembers(count, scheme)));
-        validators.ifPresent(texts -> texts.forEach(text -> members.add(member(text))));
+        members.addAll(validators.members());
         if (members.isEmpty()) {
             throw OperatorException.usage(
                     "genesis new: a chain needs validators: give --validator, or --development N");
@@ -146,24 +141,6 @@ record GenesisCommand(Terminal terminal) {
         return members;
     }
 
-    private static Genesis.Member member(String text) {
-        String[] named = text.split("=", 2);
-        String[] parts = named.length == 2 ? named[1].split(",", -1) : new String[0];
-        try {
-            if (parts.length == 2 || parts.length == 3) {
-                return new Genesis.Member(
-                        named[0],
-                        PublicKey.fromHex(parts[0]),
-                        PublicKey.fromHex(parts[1]),
-                        new VotingPower(parts.length == 3 ? Long.parseLong(parts[2]) : DevelopmentMembers.STAKE));
-            }
-        } catch (IllegalArgumentException e) {
-            throw OperatorException.usage("--validator " + named[0] + ": bad key or stake: " + e.getMessage());
-        }
-        throw OperatorException.usage("--validator " + text
-                + ": write it as NAME=CONSENSUSKEY,ACCOUNTKEY or NAME=CONSENSUSKEY,ACCOUNTKEY,STAKE");
-    }
-
     private static BlockTime time(Optional<String> text) {
         try {
             Instant time =
@@ -199,11 +176,13 @@ record GenesisCommand(Terminal terminal) {
                     .put("toleratedByzantine", total.toleratedByzantine().units());
             node.set("validators", GenesisFormat.tree(genesis.members()));
             node.set("staking", GenesisFormat.tree(genesis.staking()));
+            genesis.restart().ifPresent(restart -> node.set("restart", GenesisFormat.tree(restart)));
             terminal.print(CliJson.pretty(node));
             return 0;
         }
         terminal.print("chain       " + genesis.name() + (genesis.development() ? " (for development)" : ""));
         terminal.print("chain id    " + genesis.chain());
+        genesis.restart().ifPresent(restart -> terminal.print(line(restart)));
         terminal.print("time        " + Instant.ofEpochMilli(genesis.time().millis()));
         terminal.print("scheme      " + genesis.scheme());
         terminal.print("timing      delta " + Durations.format(genesis.delta()) + ", block interval "
@@ -225,6 +204,10 @@ record GenesisCommand(Terminal terminal) {
                     member.name(), member.stake(), member.consensusKey().brief());
         }
         return 0;
+    }
+
+    static String line(Genesis.Restart restart) {
+        return "follows     block " + restart.height() + " (" + restart.block() + ") of chain " + restart.chain();
     }
 
     private static String percent(int basisPoints) {

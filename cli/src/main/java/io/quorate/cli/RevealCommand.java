@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
 import io.quorate.ledger.Operation;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -14,6 +15,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code quorate reveal}: ledger.md, Secret ballots. */
 @Command(
@@ -31,6 +33,12 @@ final class RevealCommand extends ClientCommand {
     @Mixin
     private final SigningOptions signing = new SigningOptions();
 
+    @Option(
+            names = "--old-chain",
+            paramLabel = "FILE",
+            description = "The old genesis file, if the chain was restarted after the commitment.")
+    private Optional<String> oldChain = Optional.empty();
+
     RevealCommand(Terminal terminal) {
         super(terminal);
     }
@@ -42,12 +50,13 @@ final class RevealCommand extends ClientCommand {
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         Path directory = ballot.directory(terminal);
-        BallotFile ballotFile = BallotFile.find(directory, chain, ballot.decision(), ballot.instance())
+        ChainId committedOn = oldChain.map(file -> Chains.load(file).chain()).orElse(chain);
+        BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
                 .orElseThrow(
-                        () -> OperatorException.failure(
-                                "NO_COMMITMENT: no ballot of " + ballot.instance() + " on \""
-                                        + ballot.decision() + "\" is kept in " + directory
-                                        + ": it is where quorate commit ran (--ballots); without its nonce a vote can't be revealed"));
+                        () -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance() + " on \""
+                                + ballot.decision() + "\" is kept in " + directory
+                                + ": it is where quorate commit ran (--ballots; after a restart of the chain, give --old-chain);"
+                                + " without its nonce a vote can't be revealed"));
         requireCommitsEnded(
                 ballotFile,
                 account.isPresent()

@@ -190,7 +190,11 @@ record SnapshotCommand(Terminal terminal) {
         }
     }
 
-    private static void delete(Path directory) {
+    /** Deletes a directory with its content, if it exists. */
+    static void delete(Path directory) {
+        if (!Files.exists(directory)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(directory)) {
             files.sorted(Comparator.reverseOrder())
                     .forEach(file -> file.toFile().delete());

@@ -46,7 +46,7 @@ public final class StoreRestorer implements AutoCloseable {
      * @param head the block after which the state is
      * @param epoch the epoch of the next block
      * @param origin the certified headers from genesis to the head, that included. The block that the epoch began with
-     *     is among them, unless it is genesis
+     *     is among them, unless it is genesis. None if the head is the genesis block of a restarted chain
      */
     public record Beginning(Commit genesis, Block head, EpochStart epoch, List<Step> origin) {
         public Beginning {
@@ -159,9 +159,16 @@ public final class StoreRestorer implements AutoCloseable {
                     .filter(step -> step.header().id().equals(epoch.block()))
                     .forEach(boundary -> put(changes, boundary.header(), boundary.certificate()));
             put(changes, epoch);
-            put(changes, head.header(), origin.get(origin.size() - 1).certificate());
-            put(changes, head);
-            changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encode(origin.toArray(Step[]::new)));
+            if (origin.isEmpty()) {
+                changes.put(
+                        Column.RECEIPTS,
+                        Records.key(head.height()),
+                        StoredForms.encode(beginning.genesis().receipts()));
+            } else {
+                put(changes, head.header(), origin.get(origin.size() - 1).certificate());
+                put(changes, head);
+                changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encode(origin.toArray(Step[]::new)));
+            }
             changes.put(Column.META, RocksBlockStore.OLDEST, Records.key(head.height()));
             changes.put(Column.META, RocksBlockStore.HEAD, Records.encode(new HeadMark(head.height(), epoch.epoch())));
             changes.delete(Column.META, PROGRESS);

@@ -132,6 +132,11 @@ final class Wiring {
         if (config.storage().sync() == NodeConfig.Sync.SNAPSHOT && StoreRestorer.isPossible(base)) {
             fetchSnapshot(base, scheme, network(config, scheme));
         }
+        if (genesis.restart().isPresent() && StoreRestorer.isPossible(base)) {
+            throw OperatorException.failure(
+                    "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
+                            + " lacks: run quorate restart apply, or start with --sync snapshot once a peer has a snapshot");
+        }
         this.store = resources.add(RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages()));
         config.voting().haltHeight().ifPresent(this::checkAhead);
         FileSigningJournal journal =

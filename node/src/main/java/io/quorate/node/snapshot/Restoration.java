@@ -27,6 +27,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
  */
 final class Restoration implements AutoCloseable {
     /** Bytes of entries from which the derived ones are computed at a time. */
-    private static final int BATCH_BYTES = 1 << 20;
+    static final int BATCH_BYTES = 1 << 20;
 
     private final Genesis genesis;
     private final Ledger ledger;
@@ -139,20 +141,25 @@ final class Restoration implements AutoCloseable {
     /** Computes the rest of the complete state, and makes it the store of the base path. Then this object is closed. */
     void finish() {
         Offer offer = current.orElseThrow();
-        byte[] progress = progress();
-        restorer.delete(DerivedEntries.FIRST.toBytes(), StateRange.PROVEN.from());
-        DerivedEntries derived = new DerivedEntries(restorer.state(), changes -> restorer.put(changes, progress));
-        byte[] from = StateRange.PROVEN.from();
-        for (List<StateEntry> batch = batch(from); !batch.isEmpty(); batch = batch(from)) {
-            derived.add(batch);
-            from = StateView.after(batch.get(batch.size() - 1).key());
-        }
+        derive(restorer, progress());
         Commit first = GenesisBlock.of(genesis, ledger);
         restorer.finish(new StoreRestorer.Beginning(first, offer.block(), epoch(offer, first), offer.path()));
     }
 
-    private List<StateEntry> batch(byte[] from) {
-        return restorer.entries(from, StateRange.PROVEN.to(), BATCH_BYTES);
+    /** Computes the derived entries of a state that has all proven ones. */
+    static void derive(StoreRestorer restorer, byte[] progress) {
+        restorer.delete(DerivedEntries.FIRST.toBytes(), StateRange.PROVEN.from());
+        DerivedEntries derived = new DerivedEntries(restorer.state(), changes -> restorer.put(changes, progress));
+        forProven(from -> restorer.entries(from, StateRange.PROVEN.to(), BATCH_BYTES), derived::add);
+    }
+
+    /** Gives {@code action} all proven entries, in the batches that {@code reader} reads from a key on. */
+    static void forProven(Function<byte[], List<StateEntry>> reader, Consumer<List<StateEntry>> action) {
+        List<StateEntry> batch = reader.apply(StateRange.PROVEN.from());
+        while (!batch.isEmpty()) {
+            action.accept(batch);
+            batch = reader.apply(StateView.after(batch.get(batch.size() - 1).key()));
+        }
     }
 
     /** The epoch of the next block. The state, which is verified, knows which one it is and when it began. */

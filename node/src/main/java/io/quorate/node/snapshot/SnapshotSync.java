@@ -137,6 +137,9 @@ public final class SnapshotSync {
             if (sync.run()) {
                 return true;
             }
+            if (genesis.restart().isEmpty()) {
+                LOG.warn("fetching all blocks instead of a snapshot");
+            }
             restoration.discard();
             return false;
         }
@@ -167,7 +170,7 @@ public final class SnapshotSync {
             tried.add(header);
             LOG.warn("no peer sends the whole state of block {}: looking for another snapshot", header.height());
         }
-        LOG.warn("no peer offers a whole snapshot: fetching all blocks instead");
+        LOG.warn("no peer offers a whole snapshot");
         return false;
     }
 
@@ -179,7 +182,7 @@ public final class SnapshotSync {
             LOG.info("the state of block {} is complete and matches its root", header.height());
             return true;
         } catch (IllegalArgumentException e) {
-            LOG.warn("{}: fetching all blocks instead", e.getMessage());
+            LOG.warn("{}", e.getMessage());
             return false;
         }
     }

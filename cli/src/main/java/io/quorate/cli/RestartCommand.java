@@ -1,0 +1,208 @@
+package io.quorate.cli;
+
+import io.quorate.client.text.Nearest;
+import io.quorate.ledger.state.TreePages;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.snapshot.ChainRestart;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.RocksBlockStore;
+import io.quorate.storage.RocksLimits;
+import io.quorate.storage.StoreRestorer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate restart}: recovery.md, More than a third is lost for good. */
+@Command(
+        name = "restart",
+        header = "Restart a chain that has lost its quorum for good.",
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "%nMakes a new chain with other validators from the last final state of the old one. This is the last"
+                        + " resort: read docs/recovery.md first.%n",
+        footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
+record RestartCommand(Terminal terminal) {
+    static final String PLAN =
+            "  quorate restart plan --old-chain old.json --in last.snapshot --keep a,b --out new.json";
+    static final String APPLY =
+            "  quorate restart apply --old-chain old.json --in last.snapshot --chain new.json --base-path NEW";
+
+    /** The options that name the old chain and its last state. */
+    static final class Source {
+        @Option(names = "--old-chain", required = true, paramLabel = "FILE", description = "The old genesis file.")
+        private String chain = "";
+
+        @Option(
+                names = "--in",
+                required = true,
+                paramLabel = "FILE",
+                description = "The last state of the old chain: see quorate snapshot export.")
+        private Path file = Path.of("");
+
+        ChainRestart open(Path scratch) {
+            try {
+                return FileErrors.explain(
+                        "cannot read " + file, () -> ChainRestart.from(file, Chains.load(chain), scratch));
+            } catch (IllegalArgumentException e) {
+                throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    @Command(
+            name = "plan",
+            header = "Write the genesis file of the new chain. No node is changed.",
+            description = "%nAll who give the same block and the same validators get the same file.%n",
+            sortOptions = false,
+            footer = {"", "Example:", PLAN})
+    int plan(
+            @Mixin Source source,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "NAME[,NAME...]",
+                            description = "Old validators that stay, with their keys and stake.")
+                    Optional<String> kept,
+            @Mixin MemberOptions added,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+                    Path out) {
+        if (kept.isEmpty() && added.members().isEmpty()) {
+            throw OperatorException.usage("restart plan: a chain needs validators: give --keep or --validator");
+        }
+        List<Genesis.Member> members = new ArrayList<>(added.members());
+        // Beside the result, since the system's temporary directory may be too small for a state.
+        Path scratch = FileErrors.explain(
+                "cannot write " + out,
+                () -> Files.createTempDirectory(out.toAbsolutePath().resolveSibling(""), "restarting-"));
+        try (ChainRestart restart = source.open(scratch)) {
+            List<Genesis.Member> old = restart.validators();
+            kept.stream()
+                    .flatMap(names -> Stream.of(names.split(",", -1)))
+                    .forEach(name -> members.add(named(old, name)));
+            byte[] bytes = restart.plan(members);
+            FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
+            show(GenesisFile.parse(bytes, out.toString()), old);
+            terminal.print("wrote " + out + ": compare the chain id with the other operators");
+            return 0;
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        } finally {
+            SnapshotCommand.delete(scratch);
+        }
+    }
+
+    private static Genesis.Member named(List<Genesis.Member> old, String name) {
+        List<Genesis.Member> found =
+                old.stream().filter(member -> member.name().equals(name)).toList();
+        if (found.size() > 1) {
+            throw OperatorException.usage(
+                    "--keep " + name + ": several validators have this name; give the keys with --validator");
+        }
+        return found.stream()
+                .findFirst()
+                .orElseThrow(() -> OperatorException.usage("--keep " + name
+                        + ": there is no such validator, or it is jailed; "
+                        + Nearest.hint(
+                                name, old.stream().map(Genesis.Member::name).toList())));
+    }
+
+    @Command(
+            name = "apply",
+            header = "Fill a new base path with the first state of the new chain.",
+            description =
+                    "%nChecks that the new genesis has the certified state and the rules of the old chain. After an"
+                            + " interruption, run it again.%n",
+            sortOptions = false,
+            footer = {"", "Example:", APPLY})
+    int apply(
+            @Mixin Source source,
+            @Mixin ChainOption chain,
+            @Mixin BasePathOption base,
+            @Option(
+                            names = "--old-base-path",
+                            paramLabel = "DIR",
+                            description =
+                                    "Your old node, if you have one. It must be stopped, and have no later block.")
+                    Optional<Path> oldBase) {
+        Genesis genesis = chain.genesis();
+        Genesis.Restart origin = genesis.restart()
+                .orElseThrow(() -> OperatorException.usage(
+                        "--chain names no restarted chain: give the file that quorate restart plan wrote"));
+        try {
+            oldBase.ifPresent(path -> requireNothingLost(path, origin));
+            fill(base.path(), genesis, source);
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+        terminal.print(base.path() + " has the first state of the new chain, proven from the old genesis");
+        return 0;
+    }
+
+    private void fill(Path path, Genesis genesis, Source source) {
+        try (BasePath target = BasePath.open(path)) {
+            if (!StoreRestorer.isPossible(target)) {
+                throw OperatorException.failure(
+                        path
+                                + " has blocks already: start the node if they are of the new chain, or choose another --base-path");
+            }
+            Path scratch = target.root().resolve("restarting");
+            SnapshotCommand.delete(scratch);
+            try (ChainRestart restart = source.open(scratch)) {
+                restart.apply(genesis, target);
+                show(genesis, restart.validators());
+            } catch (IOException e) {
+                throw OperatorException.failure("cannot write " + target.database() + ": " + FileErrors.reason(e), e);
+            } finally {
+                SnapshotCommand.delete(scratch);
+            }
+        }
+    }
+
+    /** A snapshot proves that its block is final, but not that it is the last one. Only the survivors know that. */
+    private static void requireNothingLost(Path path, Genesis.Restart origin) {
+        try (BasePath base = BasePath.open(BasePathOption.existing(path));
+                RocksBlockStore store =
+                        RocksBlockStore.openReadOnly(base, origin.chain(), RocksLimits.SMALL, new TreePages())) {
+            Height head = store.head().map(top -> top.block().height()).orElse(Height.ZERO);
+            if (head.isAfter(origin.height())) {
+                throw OperatorException.failure(
+                        path + " has final block " + head + ", and the restart would undo all after block "
+                                + origin.height() + ": export this node's state, and let all operators plan with that");
+            }
+            if (store.header(origin.height())
+                    .filter(own -> !own.id().equals(origin.block()))
+                    .isPresent()) {
+                throw OperatorException.failure(path + " has another block " + head
+                        + " than the new genesis names: look for a fork with quorate forensics");
+            }
+        }
+    }
+
+    private void show(Genesis genesis, List<Genesis.Member> old) {
+        terminal.print(GenesisCommand.line(genesis.restart().orElseThrow()));
+        for (Genesis.Member member : genesis.members()) {
+            show(old.contains(member) ? "stays" : "new", member);
+        }
+        old.stream().filter(member -> !genesis.members().contains(member)).forEach(member -> show("left out", member));
+        terminal.print("chain id    " + genesis.chain());
+    }
+
+    private void show(String change, Genesis.Member member) {
+        terminal.printf(
+                "%-11s %-12s stake %-8s %s",
+                change, member.name(), member.stake(), member.consensusKey().brief());
+    }
+}

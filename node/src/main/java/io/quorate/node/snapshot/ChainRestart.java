@@ -1,0 +1,156 @@
+package io.quorate.node.snapshot;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.RestartState;
+import io.quorate.ledger.state.StateTree;
+import io.quorate.ledger.state.TreePages;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.RocksBlockStore;
+import io.quorate.storage.RocksLimits;
+import io.quorate.storage.StateView;
+import io.quorate.storage.StoreRestorer;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Restarts a chain from a snapshot with other validators: see recovery.md, More than a third is lost for good. It trusts
+ * only the old genesis. All work happens in a scratch directory, and one rename gives the result to a base path. So a
+ * crash leaves the base path without a store or with a whole one. Makes one plan or one store. Not thread-safe.
+ */
+public final class ChainRestart implements AutoCloseable {
+    /** An interrupted restart begins anew, so it notes nothing. */
+    private static final byte[] NO_PROGRESS = {};
+
+    private final Genesis old;
+    private final Path scratch;
+    private final BasePath oldBase;
+    private final RocksBlockStore oldStore;
+
+    private ChainRestart(Genesis old, Path scratch, BasePath oldBase) {
+        this.old = old;
+        this.scratch = scratch;
+        this.oldBase = oldBase;
+        this.oldStore = RocksBlockStore.open(oldBase, old.chain(), RocksLimits.SMALL, new TreePages());
+    }
+
+    /**
+     * Verifies a snapshot file of the old chain.
+     *
+     * @param scratch an empty directory, which the caller deletes after closing the result
+     * @throws IllegalArgumentException with the reason, if the file is damaged or proves nothing
+     */
+    public static ChainRestart from(Path snapshot, Genesis old, Path scratch) throws IOException {
+        BasePath base = BasePath.open(scratch.resolve("old"));
+        try {
+            SnapshotFile.restore(snapshot, old, Chains.votes(old), base);
+            return new ChainRestart(old, scratch, base);
+        } catch (IOException | RuntimeException e) {
+            base.close();
+            throw e;
+        }
+    }
+
+    /** The block of the old chain whose state is inherited. */
+    public BlockHeader last() {
+        return oldStore.head().orElseThrow().block().header();
+    }
+
+    /** The validators of the old chain that are not jailed. One that is replacing its key has the new key. */
+    public List<Genesis.Member> validators() {
+        LedgerQueries queries = new LedgerQueries(oldStore.state());
+        return oldStore.head().orElseThrow().epoch().set().validators().stream()
+                .map(validator -> queries.validatorOf(validator.key()).orElseThrow())
+                .filter(account -> !account.status().isJailed())
+                .map(account -> new Genesis.Member(
+                        account.name(), account.keys().orElseThrow().coming(), account.account(), account.stake()))
+                .toList();
+    }
+
+    /**
+     * The new genesis file. It depends only on the old genesis, the last block and the validators, in any order.
+     *
+     * @throws OperatorException if no genesis may have these validators
+     */
+    public byte[] plan(List<Genesis.Member> members) {
+        List<Genesis.Member> sorted = members.stream()
+                .sorted(Comparator.comparing(Genesis.Member::name))
+                .toList();
+        Genesis draft =
+                GenesisFile.parse(GenesisFile.write(successor(old.chain(), sorted, Hash.ZERO)), "the new genesis");
+        try (BasePath base = BasePath.open(scratch.resolve("new"));
+                StoreRestorer restorer = StoreRestorer.open(base, draft.chain())) {
+            return GenesisFile.write(successor(draft.chain(), sorted, inherit(draft, restorer)));
+        }
+    }
+
+    /**
+     * Checks that a genesis follows from the old chain, and makes its first state the store of a base path.
+     *
+     * @param target has no store, and is on the file system of the scratch directory
+     * @throws OperatorException if the genesis does not follow
+     */
+    public void apply(Genesis genesis, BasePath target) throws IOException {
+        Genesis.Restart restart = genesis.restart().orElseThrow();
+        if (!restart.block().equals(last().id())) {
+            throw OperatorException.failure("the new genesis follows block " + restart.height() + " (" + restart.block()
+                    + "), and the snapshot is of block " + last().height() + " (" + last().id()
+                    + "): plan and apply with the highest snapshot that anybody has");
+        }
+        try (BasePath base = BasePath.open(scratch.resolve("new"));
+                StoreRestorer restorer = StoreRestorer.open(base, genesis.chain())) {
+            if (!genesis.equals(successor(genesis.chain(), genesis.members(), inherit(genesis, restorer)))) {
+                throw OperatorException.failure("the new genesis has another state or other rules than follow from the"
+                        + " old chain: do not use it, and make it yourself with quorate restart plan");
+            }
+            Restoration.derive(restorer, NO_PROGRESS);
+            BlockStore.Commit first =
+                    GenesisBlock.of(genesis, Ledger.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
+            restorer.finish(new StoreRestorer.Beginning(
+                    first, first.block(), first.next().orElseThrow(), List.of()));
+            Files.move(base.database(), target.database(), StandardCopyOption.ATOMIC_MOVE);
+        }
+        try (FileChannel names = FileChannel.open(target.root(), StandardOpenOption.READ)) {
+            names.force(true);
+        }
+    }
+
+    private Genesis successor(ChainId chain, List<Genesis.Member> members, Hash root) {
+        BlockHeader last = last();
+        return old.restarted(
+                chain, last.time(), members, new Genesis.Restart(old.chain(), last.height(), last.id(), root));
+    }
+
+    /** Writes the proven entries of the new state and their tree, and returns its root. */
+    private Hash inherit(Genesis genesis, StoreRestorer restorer) {
+        restorer.put(RestartState.begin(genesis), NO_PROGRESS);
+        try (StateView view = oldStore.snapshot()) {
+            Restoration.forProven(
+                    from -> view.entries(from, StateRange.PROVEN.to(), Restoration.BATCH_BYTES),
+                    batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
+        }
+        return StateTree.root(restorer.state());
+    }
+
+    @Override
+    public void close() {
+        oldStore.close();
+        oldBase.close();
+    }
+}

@@ -41,7 +41,13 @@ final class NodeProcess implements AutoCloseable {
 
     /** Starts another main class of this class path in the same way. */
     static NodeProcess start(Path directory, String name, String program, List<String> words) throws IOException {
-        List<String> command = new ArrayList<>();
+        return start(List.of(), directory, name, program, words);
+    }
+
+    /** Starts it through a program that replaces itself by the command, such as {@code nsenter}. */
+    static NodeProcess start(List<String> launcher, Path directory, String name, String program, List<String> words)
+            throws IOException {
+        List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // The JVM options of this process, such as a coverage agent.
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());

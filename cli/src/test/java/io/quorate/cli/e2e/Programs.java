@@ -36,11 +36,15 @@ final class Programs {
     static Path orSkip(String name, String install) {
         Optional<Path> found = find(name);
         if (found.isEmpty()) {
-            String message = "!! SKIPPED, and nothing was tested: there is no " + name + " on the PATH; " + install;
-            System.err.println("\n" + message + "\n");
-            Assumptions.abort(message);
+            skip("there is no " + name + " on the PATH; " + install);
         }
         return found.orElseThrow();
+    }
+
+    static void skip(String reason) {
+        String message = "!! SKIPPED, and nothing was tested: " + reason;
+        System.err.println("\n" + message + "\n");
+        Assumptions.abort(message);
     }
 
     /** Copies the files of an npm package into a directory, and installs the package's dependencies. */

@@ -77,6 +77,7 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     private static final int ANSWER_PAUSE_MS = 1_000;
     private static final int FIRST_PAUSE_MS = 1_000;
     private static final int LONGEST_PAUSE_MS = 60_000;
+    private static final int ADDRESS_CHECK_MS = 5_000;
 
     private final PeerExchange exchange;
     private final InetAddress listen;
@@ -88,6 +89,7 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     private final IoEventLoopGroup group = Transport.NIO.eventLoops(1, "p2p-mdns");
     // event loop only
     private final Set<Integer> joined = new HashSet<>();
+    private List<InetAddress> lastAddresses = List.of();
     private boolean answering;
     private boolean warned;
 
@@ -146,11 +148,29 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     public void channelActive(ChannelHandlerContext ctx) {
         ctx.read();
         ask(ctx, FIRST_PAUSE_MS);
+        ctx.executor().scheduleWithFixedDelay(() -> followAddresses(ctx), 0, ADDRESS_CHECK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Peers take a new address only from a record with a higher number. A question makes all send theirs. */
+    private void followAddresses(ChannelHandlerContext ctx) {
+        try {
+            List<InetAddress> addresses = localAddresses();
+            if (!addresses.equals(lastAddresses)) {
+                lastAddresses = addresses;
+                exchange.renewOwn();
+                send(ctx, local -> question());
+            }
+        } catch (SocketException e) {
+            LOG.debug("no network interfaces", e);
+        }
+    }
+
+    private ByteBuf question() {
+        return encode(0, List.of(new DefaultDnsQuestion(service, DnsRecordType.PTR)));
     }
 
     private void ask(ChannelHandlerContext ctx, int pause) {
-        ByteBuf question = encode(0, List.of(new DefaultDnsQuestion(service, DnsRecordType.PTR)));
-        boolean sent = send(ctx, local -> question);
+        boolean sent = send(ctx, local -> question());
         if (!sent) {
             warn("no network interface takes multicast");
         }

@@ -46,7 +46,7 @@ public final class OwnRecord {
         return address.ipAddress().filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** Signs the record again, because the validator's key has changed. */
+    /** Signs the record again, because the validator's key or the machine's address has changed. */
     public synchronized void renew() {
         record = sign(record.number());
     }

@@ -78,7 +78,7 @@ public final class PeerExchange {
         this.forwards = new TokenBucket(FORWARDS_BURST, FORWARD_INTERVAL, nanoClock);
     }
 
-    /** Signs this node's own record again, because the validator's key has changed. */
+    /** Signs this node's own record again, because the validator's key or the machine's address has changed. */
     public void renewOwn() {
         own.renew();
     }

@@ -471,6 +471,8 @@
                   <liars>all</liars>
                   <lost-quorum>true</lost-quorum>
                   <membership>true</membership>
+                  <namespaces>true</namespaces>
+                  <recovery>true</recovery>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

@@ -78,7 +78,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "start " + missing + ", or mend the network between them and this node: "
                     + (health.path("quorumPower").asLong()
                             - health.path("connectedPower").asLong())
-                    + " more power is needed for a quorum";
+                    + " more power is needed for a quorum; if machines are lost, see docs/recovery.md";
         }
         if (health.hasNonNull("syncTarget")) {
             return "waiting does not help, as no connected peer sends the block after "

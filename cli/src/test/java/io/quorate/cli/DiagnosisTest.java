@@ -72,7 +72,7 @@ class DiagnosisTest {
                         "missing     bob, charlie")
                 .endsWith(
                         "to do       start bob, charlie, or mend the network between them and this node: 100 more power is"
-                                + " needed for a quorum");
+                                + " needed for a quorum; if machines are lost, see docs/recovery.md");
     }
 
     @Test

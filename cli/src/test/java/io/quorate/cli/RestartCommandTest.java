@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,12 @@ class RestartCommandTest {
         for (String snapshot : List.of("early", "last")) {
             try (Node node = start("alice", "old.json", "old")) {
                 put(node, snapshot);
+                // Together, these are more than is copied at a time.
+                put(
+                        node,
+                        IntStream.range(0, 20)
+                                .mapToObj(number -> snapshot + number)
+                                .toArray(String[]::new));
             }
             succeed("snapshot export --base-path @old --chain @old.json --out @" + snapshot);
             assertThat(succeed("restart plan --old-chain @old.json --in @" + snapshot + BOB + " --out @" + snapshot
@@ -72,7 +79,7 @@ class RestartCommandTest {
         try (Node node = start("bob", "last.json", "new")) {
             put(node, "after");
             LedgerQueries state = new LedgerQueries(node.blocks().state());
-            assertThat(List.of("early", "last", "after"))
+            assertThat(List.of("early", "last9", "after"))
                     .allMatch(key -> state.value(key).isPresent());
             ChainId old = GenesisFile.read(directory.resolve("old.json")).chain();
             assertThat(node.submit(transaction(old, "pending")).get())
@@ -144,15 +151,17 @@ class RestartCommandTest {
         return Node.start(config, () -> NodeKeys.load(config, Map.of()));
     }
 
-    private static void put(Node node, String key) throws Exception {
-        Transaction transaction = transaction(node.genesis().chain(), key);
-        assertThat(node.submit(transaction).get()).isEmpty();
-        node.whenFinal(transaction.id()).get(2, TimeUnit.MINUTES);
+    private static void put(Node node, String... keys) throws Exception {
+        for (String key : keys) {
+            Transaction transaction = transaction(node.genesis().chain(), key);
+            assertThat(node.submit(transaction).get()).isEmpty();
+            node.whenFinal(transaction.id()).get(2, TimeUnit.MINUTES);
+        }
     }
 
     private static Transaction transaction(ChainId chain, String key) {
         return new TransactionBuilder(chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
-                .add(new Operation.PutValue(key, Bytes.ofText("value"), Optional.empty()))
+                .add(new Operation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
     }
 

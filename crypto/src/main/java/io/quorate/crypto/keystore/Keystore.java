@@ -1,5 +1,6 @@
 package io.quorate.crypto.keystore;
 
+import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import java.io.IOException;
@@ -39,6 +40,11 @@ public final class Keystore {
     /** Opens a directory. Creates it, accessible to its owner only, if it does not exist. */
     public static Keystore open(Path directory) {
         return open(directory, ScryptCost.DEFAULT);
+    }
+
+    /** Opens a directory that is created only with its first key, and so may lie on a read-only mount. */
+    public static Keystore openLazily(Path directory) {
+        return new Keystore(directory, ScryptCost.DEFAULT);
     }
 
     /** Opens a directory and uses this scrypt cost for the keys that are stored from now on. */
@@ -95,6 +101,7 @@ public final class Keystore {
                             random))
                     .orElseGet(() -> new StoredSeed.Plain(HexFormat.of().formatHex(seed)));
             KeyFile file = new KeyFile(entry.purpose(), schemeId, entry.publicKey(), stored);
+            PrivateFile.createDirectories(directory);
             PrivateFile.write(path, KeyFileFormat.write(file));
         } catch (FileAlreadyExistsException e) {
             throw exists(path);
@@ -115,7 +122,7 @@ public final class Keystore {
         Path temporary = directory.resolve(".tmp-" + keptAs);
         try {
             Files.deleteIfExists(temporary);
-            PrivateFile.write(temporary, PrivateFile.read(old, KeyFileFormat.MAX_BYTES));
+            PrivateFile.write(temporary, bytes(old));
             Files.move(temporary, path(keptAs), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             Files.move(fresh, old, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             PrivateFile.syncDirectory(directory);
@@ -140,6 +147,9 @@ public final class Keystore {
     }
 
     public List<String> list() {
+        if (Files.notExists(directory)) {
+            return List.of();
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> name.endsWith(ENDING))
@@ -164,11 +174,23 @@ public final class Keystore {
             return Optional.empty();
         }
         try {
-            byte[] bytes = PrivateFile.read(path, KeyFileFormat.MAX_BYTES);
-            return Optional.of(KeyFileFormat.read(bytes).orElseThrow(() -> corrupted(path)));
+            return Optional.of(KeyFileFormat.read(bytes(path)).orElseThrow(() -> corrupted(path)));
         } catch (IOException e) {
             throw failed("read the key file", path, e);
         }
+    }
+
+    // operations.md, Files with secrets
+    private static byte[] bytes(Path path) throws IOException {
+        if (PrivateFile.isOnGroupVolume(path)) {
+            byte[] bytes = SmallFile.read(path, KeyFileFormat.MAX_BYTES);
+            if (KeyFileFormat.read(bytes)
+                    .filter(file -> file.seed() instanceof StoredSeed.Encrypted)
+                    .isPresent()) {
+                return bytes;
+            }
+        }
+        return PrivateFile.read(path, KeyFileFormat.MAX_BYTES);
     }
 
     private static KeyEntry entry(Path path, KeyFile file, Optional<Passphrase> passphrase) {
@@ -222,6 +244,9 @@ public final class Keystore {
                 : cause instanceof FileSystemException system && system.getReason() != null
                         ? system.getReason()
                         : cause.getClass().getSimpleName();
-        return new KeystoreException("cannot " + action + " " + path + ": " + reason, cause);
+        String advice = reason.startsWith("Read-only")
+                ? "; mount it writable, or make the key elsewhere with quorate key generate"
+                : "";
+        return new KeystoreException("cannot " + action + " " + path + ": " + reason + advice, cause);
     }
 }

@@ -13,6 +13,9 @@ public final class Passphrase implements AutoCloseable {
     private boolean wiped;
 
     private Passphrase(char[] characters) {
+        if (characters.length == 0) {
+            throw new KeystoreException("the passphrase is empty: choose one of at least one character");
+        }
         this.characters = characters;
     }
 
@@ -22,10 +25,27 @@ public final class Passphrase implements AutoCloseable {
      * @throws KeystoreException if {@code characters} is empty
      */
     public static Passphrase of(char[] characters) {
-        if (characters.length == 0) {
-            throw new KeystoreException("the passphrase is empty: choose one of at least one character");
-        }
+
         return new Passphrase(characters.clone());
+    }
+
+    /**
+     * A copy without what editors and {@code echo} add unseen: a byte order mark before it, and line ends after it.
+     *
+     * @throws KeystoreException if nothing else is there
+     */
+    Passphrase trimmed() {
+        requireUnwiped();
+        int from = characters[0] == '\uFEFF' ? 1 : 0;
+        int to = characters.length;
+        while (to > from && (characters[to - 1] == '\n' || characters[to - 1] == '\r')) {
+            to--;
+        }
+        return new Passphrase(Arrays.copyOfRange(characters, from, to));
+    }
+
+    int length() {
+        return characters.length;
     }
 
     /** Overwrites the characters; the passphrase can't be used any more. */
@@ -41,9 +61,7 @@ public final class Passphrase implements AutoCloseable {
 
     /** The UTF-8 bytes. The caller wipes the array. */
     byte[] utf8() {
-        if (wiped) {
-            throw new IllegalStateException("the passphrase was wiped before its use");
-        }
+        requireUnwiped();
         CharsetEncoder encoder = StandardCharsets.UTF_8
                 .newEncoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
@@ -60,5 +78,11 @@ public final class Passphrase implements AutoCloseable {
     @Override
     public String toString() {
         return "Passphrase";
+    }
+
+    private void requireUnwiped() {
+        if (wiped) {
+            throw new IllegalStateException("the passphrase was wiped before its use");
+        }
     }
 }

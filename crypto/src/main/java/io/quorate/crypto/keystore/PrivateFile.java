@@ -29,11 +29,15 @@ public final class PrivateFile {
             PosixFilePermission.OTHERS_WRITE,
             PosixFilePermission.OTHERS_EXECUTE);
 
+    private static final int SET_GROUP_ID = 1 << 10;
+
     private PrivateFile() {}
 
     /** Creates a directory and its missing parents, accessible to their owner only. */
     public static void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory, OWNER_ONLY_DIRECTORY);
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory, OWNER_ONLY_DIRECTORY);
+        }
     }
 
     /**
@@ -48,7 +52,9 @@ public final class PrivateFile {
                     file.toString(),
                     null,
                     "it is open to others, who may have read it: run chmod 600 " + file
-                            + ", or mount it with mode 0400");
+                            + (isOnGroupVolume(file)
+                                    ? ", and give a pod fsGroupChangePolicy: OnRootMismatch"
+                                    : ", or mount it with mode 0400"));
         }
         return SmallFile.read(file, limit);
     }
@@ -66,6 +72,15 @@ public final class PrivateFile {
                 && !open.isEmpty()
                 && !passedByOwner
                 && !Files.getFileStore(file).isReadOnly();
+    }
+
+    /**
+     * Whether a file is as Kubernetes leaves it whenever it mounts a volume for a pod with an {@code fsGroup}: of mode
+     * 0660, in a directory that passes on its group.
+     */
+    static boolean isOnGroupVolume(Path file) throws IOException {
+        return Files.getPosixFilePermissions(file).equals(PosixFilePermissions.fromString("rw-rw----"))
+                && ((int) Files.getAttribute(file.resolveSibling("."), "unix:mode") & SET_GROUP_ID) != 0;
     }
 
     /** Whether the user of this process owns a file. Returns true where {@code /proc} is missing. */

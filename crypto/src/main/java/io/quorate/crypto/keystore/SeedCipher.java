@@ -27,8 +27,8 @@ final class SeedCipher {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(salt);
         random.nextBytes(nonce);
-        try {
-            byte[] ciphertext = run(Cipher.ENCRYPT_MODE, seed, associatedData, key(passphrase, salt, cost), nonce);
+        try (Passphrase trimmed = passphrase.trimmed()) {
+            byte[] ciphertext = run(Cipher.ENCRYPT_MODE, seed, associatedData, key(trimmed, salt, cost), nonce);
             return new StoredSeed.Encrypted(cost, HEX.formatHex(salt), HEX.formatHex(nonce), HEX.formatHex(ciphertext));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the Java platform has no AES-256-GCM", e);
@@ -37,6 +37,17 @@ final class SeedCipher {
 
     /** Decrypts a seed. Empty if the passphrase is wrong or the file was modified: the two cannot be told apart. */
     static Optional<byte[]> decrypt(StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
+        try (Passphrase trimmed = passphrase.trimmed()) {
+            Optional<byte[]> seed = decryptExactly(stored, associatedData, trimmed);
+            // Earlier versions encrypted with the passphrase as it was given.
+            return seed.isPresent() || trimmed.length() == passphrase.length()
+                    ? seed
+                    : decryptExactly(stored, associatedData, passphrase);
+        }
+    }
+
+    private static Optional<byte[]> decryptExactly(
+            StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
         byte[] key = key(passphrase, HEX.parseHex(stored.salt()), stored.cost());
         try {
             return Optional.of(run(

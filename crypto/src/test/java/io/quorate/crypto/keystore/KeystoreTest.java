@@ -325,4 +325,38 @@ class KeystoreTest {
     private static Optional<Passphrase> passphrase(String text) {
         return Optional.of(Passphrase.of(text.toCharArray()));
     }
+
+    @Test
+    void whatEditorsAddToAPassphraseDoesNotCount() {
+        keystore.store("validator", KEY, passphrase("abc\n"));
+
+        assertThat(keystore.load("validator", passphrase("abc"))).contains(KEY);
+        assertThat(keystore.load("validator", passphrase("\uFEFFabc\r\n"))).contains(KEY);
+        assertThatThrownBy(() -> keystore.load("validator", passphrase("abc ")))
+                .hasMessageContaining("wrong passphrase");
+    }
+
+    /** Earlier versions wrote such files. Only one of two marks is trimmed, so this version can write one, too. */
+    @Test
+    void aKeyThatWasEncryptedWithAByteOrderMarkStillLoads() {
+        keystore.store("validator", KEY, passphrase("\uFEFF\uFEFFabc"));
+
+        assertThat(keystore.load("validator", passphrase("\uFEFFabc"))).contains(KEY);
+    }
+
+    @Test
+    void onlyEncryptedKeysLoadAfterKubernetesGaveTheVolumeToAGroup() throws IOException {
+        keystore.store("encrypted", KEY, passphrase("p"));
+        keystore.store("plain", KEY, Optional.empty());
+        for (String name : keystore.list()) {
+            Files.setPosixFilePermissions(
+                    directory.resolve(name + ".json"), PosixFilePermissions.fromString("rw-rw----"));
+        }
+        assertThatThrownBy(() -> keystore.describe("encrypted")).hasMessageContaining("open to others");
+
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt("2770", 8));
+
+        assertThat(keystore.load("encrypted", passphrase("p"))).contains(KEY);
+        assertThatThrownBy(() -> keystore.describe("plain")).hasMessageContaining("fsGroupChangePolicy");
+    }
 }

@@ -43,7 +43,6 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
-import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -132,8 +131,8 @@ final class Database implements AutoCloseable {
 
     /** Opens an existing database without changing it: what only the log holds is read into memory. */
     static Database openReadOnly(Path directory, Path libraries, RocksLimits limits) {
+        RocksLibrary.load(libraries);
         try (Options options = new Options()) {
-            NativeLibraryLoader.getInstance().loadLibrary(libraries.toString());
             Set<String> labels = new HashSet<>();
             RocksDB.listColumnFamilies(options, directory.toString())
                     .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
@@ -143,8 +142,6 @@ final class Database implements AutoCloseable {
             return open(directory, libraries, limits, RocksDB::openReadOnly, present);
         } catch (RocksDBException e) {
             throw explained(directory, "open", e);
-        } catch (IOException e) {
-            throw cannotUnpack(libraries, e);
         }
     }
 
@@ -157,8 +154,8 @@ final class Database implements AutoCloseable {
     private static Database open(
             Path directory, Path libraries, RocksLimits limits, Opening opening, List<Column> present) {
         Deque<AutoCloseable> natives = new ArrayDeque<>();
+        RocksLibrary.load(libraries);
         try {
-            NativeLibraryLoader.getInstance().loadLibrary(libraries.toString());
             DBOptions options = options(natives, limits);
             Cache cache = keep(natives, new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE));
             options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
@@ -180,16 +177,7 @@ final class Database implements AutoCloseable {
         } catch (RocksDBException e) {
             release(natives);
             throw explained(directory, "open", e);
-        } catch (IOException e) {
-            throw cannotUnpack(libraries, e);
         }
-    }
-
-    private static StorageException cannotUnpack(Path libraries, IOException e) {
-        return new StorageException(
-                "cannot unpack the database library into " + libraries + " (" + BasePath.reason(e)
-                        + "): free disk space or choose another --base-path",
-                e);
     }
 
     private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits) {

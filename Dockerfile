@@ -31,12 +31,13 @@ RUN mkdir -p /usr/share/man/man1 \
  && apt-get install -y --no-install-recommends openjdk-17-jre-headless curl ca-certificates \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --system --uid 10001 --user-group --home-dir /var/lib/quorate --shell /usr/sbin/nologin quorate \
- && install -d -o quorate -g quorate -m 700 /var/lib/quorate
+ && install -d -o quorate -g root -m 770 /var/lib/quorate
 COPY --from=build /opt/quorate /opt/quorate
 # Shows that the image is whole. The first command of a node makes the class archive, while it may write there.
 RUN ln -s /opt/quorate/bin/quorate /usr/local/bin/quorate && quorate --version && quorate node --help >/dev/null
-ENV QUORATE_BASE_PATH=/var/lib/quorate
-USER quorate
+ENV QUORATE_BASE_PATH=/var/lib/quorate HOME=/var/lib/quorate
+# Kubernetes can check runAsNonRoot only for a number. OpenShift takes any user, of the group root.
+USER 10001
 WORKDIR /var/lib/quorate
 VOLUME /var/lib/quorate
 # Peers, JSON-RPC, metrics

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The complete configuration of a node. The values are checked against each other, but files may be missing and ports
@@ -182,7 +183,7 @@ public record NodeConfig(
     public static NodeConfig of(Settings settings, Map<String, String> environment) {
         List<String> problems = new ArrayList<>();
         Genesis genesis = Chains.load(settings.get(Setting.CHAIN));
-        Identity identity = identity(settings, genesis, standardPath(genesis, environment), problems);
+        Identity identity = identity(settings, genesis, () -> standardPath(genesis, environment), problems);
         Network network = new Network(
                 new InetSocketAddress(settings.get(Setting.LISTEN_ADDR), settings.get(Setting.PORT)),
                 settings.get(Setting.PUBLIC_ADDR),
@@ -229,7 +230,8 @@ public record NodeConfig(
         return new NodeConfig(genesis, identity, storage, network, voting, rpc, metrics, log);
     }
 
-    private static Identity identity(Settings settings, Genesis genesis, Path standardPath, List<String> problems) {
+    private static Identity identity(
+            Settings settings, Genesis genesis, Supplier<Path> standardPath, List<String> problems) {
         Optional<DevelopmentKeys> keys = settings.find(Setting.DEVELOPMENT_KEY).flatMap(DevelopmentKeys::byName);
         boolean validator = settings.get(Setting.VALIDATOR);
         // The chain "dev" has one validator, alice: unless told otherwise, a node on that chain is alice and votes.
@@ -255,8 +257,8 @@ public record NodeConfig(
     }
 
     /** An operator who joined with a key of their own must not vote as alice. */
-    private static boolean hasValidatorKey(Settings settings, Path standardPath) {
-        Path basePath = settings.find(Setting.BASE_PATH).orElse(standardPath);
+    private static boolean hasValidatorKey(Settings settings, Supplier<Path> standardPath) {
+        Path basePath = settings.find(Setting.BASE_PATH).orElseGet(standardPath);
         return !settings.get(Setting.TMP)
                 && Files.exists(NodeKeys.directory(basePath).resolve(KeyPurpose.VALIDATOR.id() + ".json"));
     }
@@ -327,11 +329,11 @@ public record NodeConfig(
                     "quorate-" + ProcessHandle.current().pid() + "-" + Long.toHexString(new SecureRandom().nextLong());
             return new Storage(directory.resolve(name), true, recorder, kept, interval, sync);
         }
-        Path standardPath = standardPath(genesis, environment);
-        Path ownPath = identity.development()
-                .map(keys -> standardPath.resolve(keys.id()))
-                .orElse(standardPath);
-        Path basePath = settings.find(Setting.BASE_PATH).orElse(ownPath).toAbsolutePath();
+
+        Path basePath = settings.find(Setting.BASE_PATH)
+                .orElseGet(() -> standardPath(genesis, environment)
+                        .resolve(identity.development().map(DevelopmentKeys::id).orElse("")))
+                .toAbsolutePath();
         return new Storage(basePath, false, recorder, kept, interval, sync);
     }
 
@@ -344,7 +346,10 @@ public record NodeConfig(
         return Optional.ofNullable(environment.get("XDG_DATA_HOME"))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of)
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".local", "share"))
+                .or(() -> Optional.of(Path.of(System.getProperty("user.home"), ".local", "share"))
+                        .filter(Path::isAbsolute))
+                .orElseThrow(() -> OperatorException.usage(
+                        "this user has no home directory: set HOME, or give a node its --base-path"))
                 .resolve("quorate");
     }
 }

@@ -25,7 +25,7 @@ public final class PassphraseSource {
     public static Optional<Passphrase> read(Optional<Path> file, Map<String, String> environment) {
         return file.map(path -> FileErrors.firstLine(
                         "cannot read passphrase file " + path, () -> PrivateFile.read(path, MAX_BYTES)))
-                .or(() -> Optional.ofNullable(environment.get(VARIABLE)))
+                .or(() -> Optional.ofNullable(environment.get(VARIABLE)).filter(text -> !text.isEmpty()))
                 .map(text -> Passphrase.of(text.toCharArray()));
     }
 }

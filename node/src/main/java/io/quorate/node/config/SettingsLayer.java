@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The settings from one source, as text.
@@ -29,6 +30,10 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     /** Environment variables with our prefix that are not settings. */
     private static final Set<String> RESERVED =
             Set.of("QUORATE_PASSPHRASE", "QUORATE_JAVA_OPTS", "QUORATE_CONFIG", "QUORATE_OTHER_JAVA_HOME");
+
+    /** What Kubernetes sets in every pod for a Service whose name begins with quorate. */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile("\\w+_(PORT=(tcp|udp|sctp)://|(SERVICE_(HOST|PORT)|PORT_\\d+_(TCP|UDP|SCTP))\\w*=).*");
 
     /** A value as text, and its origin as named in error messages. */
     record Entry(String text, String origin) {}
@@ -93,7 +98,10 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
         List<String> variables =
                 Setting.all().stream().<String>map(Setting::variable).toList();
         new TreeMap<>(environment).forEach((variable, text) -> {
-            if (!variable.startsWith(PREFIX) || text.isEmpty() || RESERVED.contains(variable)) {
+            if (!variable.startsWith(PREFIX)
+                    || text.isEmpty()
+                    || RESERVED.contains(variable)
+                    || SERVICE_LINK.matcher(variable + "=" + text).matches()) {
                 return;
             }
             int index = variables.indexOf(variable);

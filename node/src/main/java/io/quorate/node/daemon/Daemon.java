@@ -43,10 +43,14 @@ public final class Daemon {
         AtomicBoolean stopping = new AtomicBoolean();
         Thread main = Thread.currentThread();
         // Before the start, which a signal may end, too.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status), "shutdown"));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status, running), "shutdown"));
         Signals.on("HUP", () -> reload(reloadConfig, running));
         try (Servers servers = Servers.start(config, keys)) {
             running.complete(servers.node());
+            if (stopping.get()) {
+                main.interrupt(); // a library may have swallowed the interrupt during the start
+            }
             Object ending = CompletableFuture.anyOf(
                             servers.node().failure(), servers.node().halted())
                     .get();
@@ -59,7 +63,7 @@ public final class Daemon {
             LOG.info("stopping");
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             if (!stopping.get() || running.isDone()) {
                 throw e;
             }
@@ -108,19 +112,27 @@ public final class Daemon {
     }
 
     /** Shutdown hook: interrupts the main thread, which closes everything in order, and waits for it. */
-    private static void stop(Thread main, AtomicBoolean stopping, CountDownLatch stopped, AtomicInteger status) {
+    private static void stop(
+            Thread main,
+            AtomicBoolean stopping,
+            CountDownLatch stopped,
+            AtomicInteger status,
+            CompletableFuture<Node> running) {
         if (stopped.getCount() == 0) {
             return; // the node stopped by itself and set the exit status
         }
         stopping.set(true);
         main.interrupt();
         try {
-            if (stopped.await(STOP_SECONDS, TimeUnit.SECONDS)) {
+            boolean starting = !running.isDone();
+            // Parts of the start cannot be interrupted. No caller waits yet, and the files are safe at any time.
+            if (stopped.await(STOP_SECONDS, TimeUnit.SECONDS) || starting) {
                 // A requested stop is a success, but Java would exit with the signal's number.
                 Runtime.getRuntime().halt(status.get());
             }
             LOG.error("the node did not stop within {} s: ending the process", STOP_SECONDS);
             LogQueue.flushAll();
+            Runtime.getRuntime().halt(1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -9,6 +9,8 @@ import io.quorate.node.config.TokenFile;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.PortTakenException;
 import io.quorate.node.observe.MetricsServer;
+import io.quorate.node.observe.StartupLog;
+import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
@@ -53,6 +55,7 @@ final class Servers implements AutoCloseable {
         try {
             Node node = Node.start(config, keys);
             opened.push(node);
+            StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcConfig settings = settings(config.rpc());
             // operations.md, HTTP: no operator token where all callers share a token, or where the keys are public
             // anyway
@@ -108,7 +111,7 @@ final class Servers implements AutoCloseable {
 
     private static RpcServer rpc(RpcConfig settings, Node node, NodeConfig config) {
         try {
-            Keystore instances = Keystore.open(
+            Keystore instances = Keystore.openLazily(
                     NodeKeys.directory(config.storage().basePath()).resolve("instances"));
             InstanceKeys instanceKeys = new InstanceKeys(
                     instances,

@@ -1,17 +1,22 @@
 package io.quorate.node.daemon;
 
 import java.lang.reflect.Proxy;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Handles process signals. Uses {@code sun.misc.Signal} by reflection, because Java has no public API for signals and a
  * trimmed runtime may lack that class. Without the class, a signal keeps its default effect.
  */
-final class Signals {
-    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+public final class Signals {
 
     private Signals() {}
+
+    /** From now on SIGTERM and Ctrl-C run the shutdown hooks and end the process with status 0, not 143 or 130. */
+    public static void stopIsSuccess() {
+        Runnable exit = () -> System.exit(0);
+        on("TERM", exit);
+        on("INT", exit);
+    }
 
     /**
      * Runs an action for each signal with this name.
@@ -33,7 +38,8 @@ final class Signals {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxied);
         } catch (ReflectiveOperationException e) {
-            LOG.debug("signal {} can't be handled: {}", name, e.toString());
+            // No logger in a field: to set up logging takes long, and a signal may come meanwhile.
+            LoggerFactory.getLogger("quorate.node").debug("signal {} can't be handled: {}", name, e.toString());
         }
     }
 }

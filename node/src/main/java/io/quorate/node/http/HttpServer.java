@@ -12,6 +12,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
@@ -48,7 +49,8 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** A running server and the address it listens on. */
-    public record Listening(HttpServer server, Channel listener, InetSocketAddress address) implements AutoCloseable {
+    public record Listening(HttpServer server, ChannelGroup listeners, InetSocketAddress address)
+            implements AutoCloseable {
         /** From now on the server closes each connection after its next answer, so that clients connect elsewhere. */
         public void drain() {
             server.isDraining = true;
@@ -56,7 +58,7 @@ public final class HttpServer implements AutoCloseable {
 
         /** Accepts no more connections. Returns within 1 s. */
         public void refuseConnections() {
-            listener.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+            listeners.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
         }
 
         @Override
@@ -90,15 +92,14 @@ public final class HttpServer implements AutoCloseable {
             String name, int threads, InetSocketAddress bind, HttpLimits limits, ByteBudget budget, HttpService service)
             throws IOException {
         HttpServer server = new HttpServer(name, threads, limits, budget, service);
-        ChannelFuture bound = new ServerBootstrap()
+        ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(server.initializer())
-                .bind(bind)
-                .awaitUninterruptibly();
+                .childHandler(server.initializer());
+        ChannelFuture bound = bootstrap.bind(bind).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             server.close();
             Throwable cause = bound.cause();
@@ -108,9 +109,22 @@ public final class HttpServer implements AutoCloseable {
             boolean taken = Transport.portTaken(cause);
             throw taken ? new PortTakenException(message, cause) : new IOException(message, cause);
         }
-        Channel listener = bound.channel();
-        server.connections.add(listener);
-        return new Listening(server, listener, (InetSocketAddress) listener.localAddress());
+        InetSocketAddress address = (InetSocketAddress) bound.channel().localAddress();
+        ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+        listeners.add(bound.channel());
+        if (NetUtil.LOCALHOST4.equals(bind.getAddress())) {
+            // For many clients localhost is ::1. Not every machine has this address.
+            ChannelFuture second =
+                    bootstrap.bind(NetUtil.LOCALHOST6, address.getPort()).awaitUninterruptibly();
+            if (second.isSuccess()) {
+                listeners.add(second.channel());
+            } else if (bind.getPort() != 0 && Transport.portTaken(second.cause())) {
+                server.close(); // or the other program would get calls and tokens that are meant for this one
+                throw new PortTakenException("port " + bind.getPort() + " of ::1 is in use", second.cause());
+            }
+        }
+        server.connections.addAll(listeners);
+        return new Listening(server, listeners, address);
     }
 
     private static void close(Channel channel) {

@@ -3,8 +3,10 @@ package io.quorate.node.observe;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.transport.Transport;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,5 +42,21 @@ public final class StartupLog {
                                         ? ""
                                         : ", which is not in the validator set: see quorate validator status"),
                         () -> LOG.info("follows the chain without voting"));
+    }
+
+    /** Says what the node does without, although it starts. */
+    public static void writeOmissions(NodeConfig config, PeerId own) {
+        if (Transport.BEST.equals(Transport.NIO) && "Linux".equals(System.getProperty("os.name"))) {
+            LOG.warn(
+                    "native libraries do not load from {}, so signatures and TLS are slower: name a writable directory"
+                            + " without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR",
+                    System.getProperty("java.io.tmpdir"));
+        }
+        config.network().bootnodes().stream()
+                .filter(address -> address.endsWith(own.text()))
+                .forEach(address -> LOG.info(
+                        "bootnode {} has this node's own key and is not dialled: if this machine is a copy of that"
+                                + " one, give it an empty base path and keys of its own",
+                        address));
     }
 }

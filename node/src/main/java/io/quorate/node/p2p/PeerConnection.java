@@ -196,7 +196,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         successor = other;
         channel.eventLoop().execute(() -> {
             drain();
-            Refusal duplicate = new Refusal(Refusal.Cause.DUPLICATE, "another connection is kept");
+            // After a restart of the peer nobody reads this connection. Whoever does read it has a twin.
+            Refusal duplicate = other.hello().instance() == hello().instance()
+                    ? new Refusal(Refusal.Cause.DUPLICATE, "another connection is kept")
+                    : new Refusal(
+                            Refusal.Cause.OTHER,
+                            "a second node uses this node's key: stop the copy, and give it an empty base path and keys"
+                                    + " of its own; the other is at " + other.address);
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
             if (retiring) {
                 channel.close();

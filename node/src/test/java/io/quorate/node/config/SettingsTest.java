@@ -196,4 +196,28 @@ class SettingsTest {
         String text = Files.readString(example);
         assertThat(Setting.names()).allSatisfy(name -> assertThat(text).containsPattern("(?m)^(# )?" + name + " = "));
     }
+
+    @Test
+    void theVariablesOfKubernetesServicesAreIgnored() {
+        Map<String, String> links = Map.of(
+                "QUORATE_PORT",
+                "tcp://10.0.0.1:1",
+                "QUORATE_RPC_PORT",
+                "tcp://10.0.0.2:2",
+                "QUORATE_SERVICE_HOST",
+                "10.0.0.1",
+                "QUORATE_0_SERVICE_PORT_RPC",
+                "2",
+                "QUORATE_PORT_5353_UDP_ADDR",
+                "10.0.0.1");
+
+        assertThat(settings(Optional.empty(), links, Map.of()).get(Setting.RPC_PORT))
+                .isEqualTo(9944);
+    }
+
+    @Test
+    void anEmptyPassphraseVariableIsLikeNone() {
+        assertThat(PassphraseSource.read(Optional.empty(), Map.of(PassphraseSource.VARIABLE, "")))
+                .isEmpty();
+    }
 }

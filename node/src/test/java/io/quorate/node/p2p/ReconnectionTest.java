@@ -37,7 +37,9 @@ class ReconnectionTest {
         ChainId wrong = new ChainId(Sha256.hash(new byte[] {2}));
         try (TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(TestPeer.addressOf(1, port))))) {
             try (TestPeer alice = TestPeer.start(1, wrong, config -> TestPeer.config(port))) {
-                bob.await(Event.Refused.class, event -> event.reason().contains("these are different chains"));
+                bob.await(
+                        Event.Refused.class,
+                        event -> event.reason().matches(".*different chains.*equal to the byte.*"));
                 assertThat(alice.network().peers()).isEmpty();
             }
             try (TestPeer alice = TestPeer.start(1, config -> TestPeer.config(port))) {
@@ -171,6 +173,21 @@ class ReconnectionTest {
             alice.awaitConnected(charlie);
             alice.await(Event.Disconnected.class, event -> event.peer().equals(bob.id()));
             assertThat(alice.network().peer(bob.id())).isEmpty();
+        }
+    }
+
+    @Test
+    void aNodeIsToldThatACopyOfItHasConnected() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
+            alice.awaitConnected(bob);
+            try (TestPeer copy = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
+                for (TestPeer twin : List.of(bob, copy)) {
+                    twin.await(
+                            Event.Refused.class,
+                            event -> event.reason().contains("a second node uses this node's key"));
+                }
+            }
         }
     }
 }

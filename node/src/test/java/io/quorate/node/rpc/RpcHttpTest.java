@@ -89,7 +89,7 @@ class RpcHttpTest {
             assertThat(put.headers().firstValue("allow")).contains("GET, HEAD, POST, OPTIONS");
             HttpRequest delete = rpc.request("/health").DELETE().build();
             assertThat(rpc.send(delete).statusCode()).isEqualTo(405);
-            assertThat(rpc.send(delete).headers().firstValue("allow")).contains("GET, HEAD");
+            assertThat(rpc.send(delete).headers().firstValue("allow")).contains("GET, HEAD, OPTIONS");
         }
     }
 
@@ -483,6 +483,18 @@ class RpcHttpTest {
             }
             assertThat(rpc.node.submitted()).isEmpty();
             assertThat(rpc.result("kv.put", "['k','v']").has("txId")).isTrue();
+        }
+    }
+
+    @Test
+    void probesAreAnsweredUnderAnyHostName() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            for (String probe : List.of(
+                    "GET /health HTTP/1.1\r\nHost: quorate.default.svc",
+                    "HEAD /ready HTTP/1.0",
+                    "OPTIONS /ready HTTP/1.0")) {
+                assertThat(rpc.raw(probe + "\r\n\r\n").orElseThrow()).as(probe).endsWith(" 200 OK");
+            }
         }
     }
 }

@@ -164,6 +164,9 @@ public final class RpcServer implements AutoCloseable {
         private static final String HEALTH = "/health";
         private static final String READY = "/ready";
         private static final List<HttpMethod> READ = List.of(HttpMethod.GET, HttpMethod.HEAD);
+        /** HAProxy asks with OPTIONS by default. */
+        private static final List<HttpMethod> PROBE = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+
         private static final List<HttpMethod> READ_AND_CALL =
                 List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.POST, HttpMethod.OPTIONS);
 
@@ -194,7 +197,7 @@ public final class RpcServer implements AutoCloseable {
         private List<HttpMethod> verbs(String path) {
             return switch (path) {
                 case ROOT -> READ_AND_CALL;
-                case HEALTH, READY -> READ;
+                case HEALTH, READY -> PROBE;
                 default -> dashboard.at(path).isPresent() ? READ : List.of();
             };
         }
@@ -212,6 +215,9 @@ public final class RpcServer implements AutoCloseable {
                 return Optional.of(HttpAnswer.text(
                                 HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " takes " + names + " only")
                         .with("Allow", names));
+            }
+            if (verbs.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
+                return Optional.empty(); // a load balancer sends any Host, or none
             }
             boolean needsToken = head.method().equals(HttpMethod.POST) || asksForSocket(head);
             // With CORS headers, an allowed web page can read the error.
@@ -245,8 +251,8 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             CompletableFuture<HttpAnswer> answer = switch (head.path()) {
-                case HEALTH -> later(() -> health(node.unhealthy()));
-                case READY -> later(() -> health(notReady()));
+                case HEALTH -> later(() -> health(head, node.unhealthy()));
+                case READY -> later(() -> health(head, notReady()));
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
                         yield calls(head, body, access.distrust(head));
@@ -325,8 +331,13 @@ public final class RpcServer implements AutoCloseable {
             return answer;
         }
 
-        private HttpAnswer health(Optional<String> reason) {
+        private HttpAnswer health(HttpHead head, Optional<String> reason) {
+            HttpResponseStatus status =
+                    reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
             ObjectNode report = RpcJson.object().put("healthy", reason.isEmpty());
+            if (access.refuse(head, false).isPresent()) {
+                return HttpAnswer.json(status, RpcJson.write(report)); // it may be a web page under a rebound name
+            }
             reason.ifPresent(why -> report.put("reason", why));
             report.put("chain", node.genesis().name())
                     .put("height", node.consensus().head().height().number());
@@ -334,9 +345,7 @@ public final class RpcServer implements AutoCloseable {
                     .filter(validator -> node.silence(validator.key()).isPresent())
                     .forEach(silent ->
                             report.withArray("notVoting").add(node.names().of(silent.key())));
-            return HttpAnswer.json(
-                    reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
-                    RpcJson.write(report));
+            return HttpAnswer.json(status, RpcJson.write(report));
         }
     }
 }

@@ -380,6 +380,8 @@
             <arg>-Xlint:all,-processing,-serial</arg>
             <arg>-Werror</arg>
             <arg>-XDcompilePolicy=simple</arg>
+            <!-- By default Java generates classes for joining strings at each start. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorate -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:CheckOptionalEmptiness=true</arg>
           </compilerArgs>

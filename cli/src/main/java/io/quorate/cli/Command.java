@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.cli.bench.BenchCommand;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +44,12 @@ enum Command {
 
     String id() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether the command makes and checks so few signatures that loading a native library would take longer. */
+    boolean signsLittle() {
+        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, VALIDATOR, KEY, GENESIS)
+                .contains(this);
     }
 
     Object create(Context context) {

@@ -76,7 +76,7 @@ final class InspectCommand implements Callable<Integer> {
         RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         SignatureScheme scheme = SignatureSchemes.ed25519();
         InstanceKeys none = new InstanceKeys(
-                Keystore.open(NodeKeys.directory(base.path()).resolve("instances")),
+                Keystore.openLazily(NodeKeys.directory(base.path()).resolve("instances")),
                 Optional.empty(),
                 scheme.signer(scheme.generateSeed(new SecureRandom())),
                 0);

@@ -2,8 +2,10 @@ package io.quorate.cli;
 
 import io.quorate.client.text.Nearest;
 import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.daemon.Daemon;
+import io.quorate.node.daemon.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -21,10 +23,22 @@ public final class Main {
     private static final int HELP_WIDTH = 110;
     private static final int MAX_MESSAGE = 4_000;
 
+    static {
+        // Picocli would search all jars for Groovy, and load types that no option has.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+    }
+
     private Main() {}
 
     /** Runs the command line, and ends the process with its exit status. */
     public static void main(String[] args) {
+        if (isNode(args)) {
+            Signals.stopIsSuccess();
+        } else if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
+            CorrettoProvider.forgo();
+        }
+        adoptHome();
         Terminal terminal = Terminal.system();
         List<String> words = Arrays.asList(args);
         try {
@@ -32,7 +46,34 @@ public final class Main {
         } catch (OperatorException e) {
             System.exit(failed(e, words, terminal));
         }
-        System.exit(run(args, terminal, Daemon::run));
+        int status = run(args, terminal, Daemon::run);
+        endHttpClients();
+        System.exit(status);
+    }
+
+    private static boolean isNode(String[] args) {
+        return args.length == 0 || args[0].equals("node") || args[0].startsWith("-");
+    }
+
+    /** Java 17 ignores HOME, and calls the home "?" if /etc/passwd lacks the user, as in many containers. */
+    private static void adoptHome() {
+        String home = System.getenv("HOME");
+        if ("?".equals(System.getProperty("user.home")) && home != null) {
+            System.setProperty("user.home", home);
+        }
+    }
+
+    /**
+     * At its exit Java waits 0.3 s for threads in native code, and an HTTP client always has one. Java 17 cannot close
+     * such a client, but its thread ends when it is interrupted.
+     */
+    private static void endHttpClients() {
+        Thread[] threads = new Thread[Thread.activeCount()];
+        for (Thread thread : Arrays.copyOf(threads, Thread.enumerate(threads))) {
+            if (thread.getName().endsWith("-SelectorManager")) {
+                thread.interrupt();
+            }
+        }
     }
 
     /** Runs the command line and returns the exit status. Never throws. */
@@ -40,13 +81,13 @@ public final class Main {
         List<String> words = Arrays.asList(args);
         try {
             return execute(words, new Command.Context(terminal, runner));
-        } catch (OperatorException e) {
+        } catch (RuntimeException | Error e) {
             return failed(e, words, terminal);
         }
     }
 
     /** Prints the failure in one line and returns the exit status. */
-    private static int failed(Exception failure, List<String> words, Terminal terminal) {
+    private static int failed(Throwable failure, List<String> words, Terminal terminal) {
         boolean verbose = words.contains("-v") || words.contains("--verbose");
         int status = failure instanceof OperatorException operator ? operator.exitStatus() : 1;
         boolean expected = failure instanceof OperatorException || failure instanceof KeystoreException;
@@ -55,7 +96,7 @@ public final class Main {
             Thread.currentThread().interrupt();
             message = "interrupted";
         } else if (!expected) {
-            message = "failed unexpectedly: " + oneLine(failure.toString()) + (verbose ? "" : " (-v shows where)");
+            message = oneLine(UnexpectedFailure.explain(failure)) + (verbose ? "" : " (-v shows where)");
         }
         terminal.err().println("quorate: " + message);
         if (verbose) {

@@ -239,4 +239,32 @@ class MainTest {
         assertThat(commandResult.err())
                 .startsWith("quorate: no node answers at http://127.0.0.1:1 or http://127.0.0.1:2:");
     }
+
+    @Test
+    void anErrorOfJavaIsOneLineThatSaysWhatToDo() {
+        Map<String, Error> errors = Map.of(
+                "-Xmx",
+                new OutOfMemoryError("Java heap space"),
+                "ulimit -u",
+                new OutOfMemoryError("unable to create native thread"),
+                "noexec",
+                new ExceptionInInitializerError(new UnsatisfiedLinkError("failed to map")),
+                "install Quorate again",
+                new NoClassDefFoundError("org/rocksdb/Options"),
+                "-v shows where",
+                new StackOverflowError());
+
+        errors.forEach((advice, error) -> {
+            CommandResult result = run(
+                    (config, keys, reloadConfig) -> {
+                        throw error;
+                    },
+                    "--chain",
+                    "dev",
+                    "--tmp");
+
+            assertThat(result.err()).hasLineCount(1).contains(advice);
+            assertThat(result.status()).isEqualTo(1);
+        });
+    }
 }

@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,5 +149,55 @@ class LauncherTest {
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err()).contains("Node.java: a mistake").contains("quorate: the build failed");
         assertThat(ran.out()).isEmpty();
+    }
+
+    /** Runs a line of the shell in which {@code $0} is the launcher. */
+    private Programs.Ran shell(String line) throws IOException, InterruptedException {
+        return Programs.run(
+                home,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "JAVA_HOME=" + home.resolve("java"),
+                        "bash",
+                        "-c",
+                        line,
+                        home.resolve("bin/quorate").toString()));
+    }
+
+    @Test
+    void aStopWhileFastStartsArePreparedIsASuccess() throws Exception {
+        program(home.resolve("bin/class-archive"), "kill $PPID; exec sleep 600");
+
+        Programs.Ran ran = launch("node");
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void aCollectorThatThePlatformChoseIsTheOnlyOne() throws Exception {
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 status").out())
+                .contains("Main")
+                .doesNotContain("SerialGC");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseGCOverheadLimit $0 status").out())
+                .contains("SerialGC");
+    }
+
+    @Test
+    void tooLittleMemoryIsNamed() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmx8m $0").err()).hasLineCount(1).contains("raise -Xmx");
+        assertThat(shell("ulimit -v 900000; $0").err()).hasLineCount(1).contains("raise it with ulimit -v");
+    }
+
+    @Test
+    void aSmallContainerIsWarnedOf() throws Exception {
+        Assumptions.assumeTrue(shell("unshare -rm true").status() == 0, "a process gets no mounts of its own here");
+
+        Programs.Ran ran = shell("unshare -rm sh -ec \"mount -t tmpfs none /sys/fs/cgroup;"
+                + " echo 268435456 >/sys/fs/cgroup/memory.max; $0\"");
+
+        assertThat(ran.err()).contains("this container may use 268 MB");
+        assertThat(ran.status()).isZero();
     }
 }

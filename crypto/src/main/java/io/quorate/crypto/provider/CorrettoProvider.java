@@ -9,13 +9,23 @@ import java.util.Optional;
  */
 public final class CorrettoProvider {
     private static final String CLASS = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
-    private static final Optional<Provider> LOADED = load();
+    private static volatile boolean forgone;
+
+    /** Loads the library on first use. */
+    private static final class Library {
+        static final Optional<Provider> LOADED = load();
+    }
 
     private CorrettoProvider() {}
 
     /** The provider, if its native library loads on this machine. */
     public static Optional<Provider> get() {
-        return LOADED;
+        return forgone ? Optional.empty() : Library.LOADED;
+    }
+
+    /** Lets a short process do without the provider. Call it before the first hash or signature. No result changes. */
+    public static void forgo() {
+        forgone = true;
     }
 
     private static Optional<Provider> load() {

@@ -129,4 +129,15 @@ class TestnetTest {
         assertThat(commandResult.status()).isEqualTo(2);
         assertThat(commandResult.err()).contains("exists: choose a directory that does not");
     }
+
+    @Test
+    void theDurationOfAnEpochCanBeChosen() {
+        Path file = directory.resolve("new.json");
+        run("--validators", "1", "--epoch-duration", "7m");
+        CommandResult.of("genesis", "new", "--development", "1", "--epoch-duration", "7m", "--out", file.toString());
+
+        assertThat(GenesisFile.read(net().resolve("genesis.json")).epochDuration())
+                .hasMinutes(7);
+        assertThat(GenesisFile.read(file).epochDuration()).hasMinutes(7);
+    }
 }

@@ -341,4 +341,11 @@ class QuorateClientTest {
 
         assertThat(calls).extracting(call -> call.path("method").asText()).containsExactly("tx.submit", "tx.wait");
     }
+
+    @Test
+    void aTimeFarAheadMayComeFromClocksThatWereFast() {
+        answers("{\"height\":3,\"timeMillis\":" + (System.currentTimeMillis() + 3_600_000) + "}");
+
+        assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2))).hasMessageContaining("clocks were once fast");
+    }
 }

@@ -6,6 +6,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,10 @@ class HealthTest {
             testNetwork.awaitAnswer(bob);
             testNetwork.awaitStatus(alice, "/health", 200);
             testNetwork.awaitStatus(alice, "/ready", 200);
+            assertThat(CommandResult.of(
+                                    "diagnose", "--rpc", alice.client().url().toString())
+                            .status())
+                    .isZero();
 
             testNetwork.process(bob).kill();
             testNetwork.awaitStatus(alice, "/health", 503);
@@ -45,6 +50,10 @@ class HealthTest {
                     .contains("no block became final for", "bob", "charlie", "not connected: bob, charlie")
                     .doesNotContain("validator 1", "validators [");
             assertThat(get(alice, "/ready").status()).isEqualTo(503);
+            assertThat(CommandResult.of(
+                                    "diagnose", "--rpc", alice.client().url().toString())
+                            .status())
+                    .isEqualTo(1);
             assertThat(testNetwork.process(alice).out()).contains("not connected: bob, charlie");
 
             testNetwork.start(bob);

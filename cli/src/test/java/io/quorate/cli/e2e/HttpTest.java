@@ -6,12 +6,14 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.CommandResult;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -298,5 +300,55 @@ class HttpTest {
                 directory, body, List.of(curl.toString(), "-sS", "--noproxy", "*", url, "--data-binary", "@-"));
         assertThat(ran.status()).as(ran.toString()).isZero();
         return ran.out();
+    }
+
+    @Test
+    void aDefaultNodeAnswersOnTheLoopbackOfIpv6() {
+        Assumptions.assumeTrue(ListenTest.hasIp6(), "this machine has no ::1");
+
+        CommandResult result = CommandResult.of(
+                "register",
+                "by-ipv6",
+                "--rpc",
+                "http://[::1]:" + testNetwork.member(ALICE).rpc());
+
+        assertThat(result.status()).as(result.toString()).isZero();
+    }
+
+    @Test
+    void aProbeUnderAForeignNameLearnsNoDetails(@TempDir Path directory) throws Exception {
+        Programs.Ran ran = Shell.in(directory)
+                .run("curl -s -H Host:rebound.example " + at(ALICE).url().resolve("/health"));
+
+        assertThat(ran.out()).matches("\\{\"healthy\":(true|false)}\\s*");
+    }
+
+    private CommandResult command(String line) {
+        return CommandResult.of((line + " --rpc " + at(ALICE).url()).split(" "));
+    }
+
+    @Test
+    void theStatusOfTheGateTellsTheOutcome() throws Exception {
+        register(ALICE, "gate-1");
+        register(ALICE, "gate-2");
+        at(ALICE).result("system.quorum.vote", vote("gate-1", "gated", "go"));
+        assertThat(command("gate gated --expect go --timeout 0s").status()).isEqualTo(3);
+
+        at(ALICE).result("system.quorum.vote", vote("gate-2", "gated", "go"));
+
+        CommandResult passed = command("gate gated --expect go --timeout 1m");
+        assertThat(passed.status()).isZero();
+        assertThat(passed.out()).contains("gate-1", "gate-2");
+        assertThat(command("gate gated --expect stop --timeout 1m").status()).isEqualTo(1);
+    }
+
+    @Test
+    void topAndPeersShowTheOtherValidators() throws Exception {
+        Await.until(
+                "bob as a peer",
+                () -> command("peers").toString(),
+                () -> command("peers").out().contains("\nbob "));
+
+        assertThat(command("top").out()).contains("itself", "\nbob ", "\ncharlie ");
     }
 }

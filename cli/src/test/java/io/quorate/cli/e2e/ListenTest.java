@@ -24,7 +24,7 @@ class ListenTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private static boolean hasIp6() {
+    static boolean hasIp6() {
         try (ServerSocket socket = new ServerSocket()) {
             byte[] loopback = new byte[16];
             loopback[15] = 1;

@@ -310,4 +310,34 @@ class PrometheusTest {
         assertThat(config.status()).as(config.toString()).isZero();
         assertThat(rules.out() + config.out()).contains("SUCCESS").doesNotContain("FAILED");
     }
+
+    /** One disk is nearly full. The other has lost space quickly, but only for minutes. */
+    @Test
+    void alertsNameASilencedValidatorAFullDiskAndAWrongClock() throws Exception {
+        String promtool = Programs.orSkip("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("faults.yml"), """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'consensus_signing{instance="a"}', values: 1x10}
+                      - {series: 'consensus_signing{instance="b"}', values: 0x10}
+                      - {series: 'disk_total_bytes{instance="a"}', values: 100x10}
+                      - {series: 'disk_total_bytes{instance="b"}', values: 100x10}
+                      - {series: 'disk_free_bytes{instance="a"}', values: 39-1x10}
+                      - {series: 'disk_free_bytes{instance="b"}', values: 5x10}
+                      - {series: 'validator_clock_offset_seconds{instance="a",validator="b"}', values: 5x10}
+                    promql_expr_test:
+                      - expr: count by (alertname, instance, validator) (ALERTS{alertstate="firing"})
+                        eval_time: 10m
+                        exp_samples:
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b"}', value: 1}
+                          - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
+                          - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
+                """);
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
 }

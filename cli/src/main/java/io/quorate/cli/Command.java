@@ -52,7 +52,8 @@ enum Command {
                 .contains(this);
     }
 
-    Object create(Context context) {
+    /** @param subcommand the word after the command; empty text if there is none */
+    Object create(Context context, String subcommand) {
         Terminal terminal = context.terminal();
         return switch (this) {
             case NODE -> new NodeCommand(context);
@@ -75,10 +76,7 @@ enum Command {
             case VALIDATOR ->
                 CommandSpec.forAnnotatedObject(new ValidatorCommand(terminal))
                         .addSubcommand("grant", new CommandLine(new GrantCommand(terminal)));
-            case KEY ->
-                CommandSpec.forAnnotatedObject(new KeyCommand(terminal))
-                        .addSubcommand("protection", new CommandLine(new ProtectionCommand(terminal)))
-                        .addSubcommand("rotate", new CommandLine(new RotateCommand(terminal)));
+            case KEY -> new KeyCommand(terminal).specification(subcommand);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);
             case SNAPSHOT -> new SnapshotCommand(terminal);

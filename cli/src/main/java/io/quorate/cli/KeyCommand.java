@@ -19,14 +19,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** {@code quorate key}: manages keys in keystores, and shows the public development keys. */
 @Command(
         name = "key",
+        addMethodSubcommands = false,
         header = "Make, show, import and export keys.",
         synopsisSubcommandLabel = "COMMAND",
         description =
@@ -39,6 +45,22 @@ import picocli.CommandLine.Option;
         })
 record KeyCommand(Terminal terminal) {
     private static final int MAX_SEED_FILE_BYTES = 4096;
+
+    /** The command with this subcommand, or with all if there is no such one. To build all takes longer than to run one. */
+    CommandSpec specification(String wanted) {
+        Map<String, Object> subcommands = new LinkedHashMap<>();
+        CommandLine.getCommandMethods(KeyCommand.class, null)
+                .forEach(method ->
+                        subcommands.put(method.getAnnotation(Command.class).name(), method));
+        subcommands.put("protection", new ProtectionCommand(terminal));
+        subcommands.put("rotate", new RotateCommand(terminal));
+        if (subcommands.containsKey(wanted)) {
+            subcommands.keySet().retainAll(Set.of(wanted));
+        }
+        CommandSpec specification = CommandSpec.forAnnotatedObject(this);
+        subcommands.forEach((name, subcommand) -> specification.addSubcommand(name, new CommandLine(subcommand)));
+        return specification;
+    }
 
     /** Options that select a keystore and its passphrase. */
     static final class KeystoreOptions {

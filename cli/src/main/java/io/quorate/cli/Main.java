@@ -116,7 +116,7 @@ public final class Main {
                         .orElseThrow(() -> OperatorException.usage("there is no command \"" + first + "\"; "
                                 + Nearest.hint(first, Command.ids()) + " See quorate --help"))
                 : Command.NODE;
-        CommandLine line = commandLine(command, context);
+        CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "");
         line.setParameterExceptionHandler((e, arguments) ->
                 failed(OperatorException.usage(problem(e, List.of(arguments))), words, context.terminal()));
         line.setExecutionExceptionHandler((e, at, result) -> failed(e, words, context.terminal()));
@@ -128,8 +128,12 @@ public final class Main {
     }
 
     static CommandLine commandLine(Command command, Command.Context context) {
+        return commandLine(command, context, "");
+    }
+
+    private static CommandLine commandLine(Command command, Command.Context context, String subcommand) {
         Terminal terminal = context.terminal();
-        Object object = command.create(context);
+        Object object = command.create(context, subcommand);
         CommandLine line = new CommandLine(object instanceof NodeCommand node ? node.specification() : object);
         addCommonOptions(line);
         // Otherwise picocli would replace an argument that starts with @ by the content of a file.

@@ -34,7 +34,10 @@ public final class Main {
     /** Runs the command line, and ends the process with its exit status. */
     public static void main(String[] args) {
         if (isNode(args)) {
-            Signals.stopIsSuccess();
+            // First of all, for a stop during the start. By itself Java would end with 143 or 130.
+            Runnable stop = () -> System.exit(0);
+            Signals.on("TERM", stop);
+            Signals.on("INT", stop);
         } else if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
             CorrettoProvider.forgo();
         }

@@ -11,19 +11,12 @@ public final class Signals {
 
     private Signals() {}
 
-    /** From now on SIGTERM and Ctrl-C run the shutdown hooks and end the process with status 0, not 143 or 130. */
-    public static void stopIsSuccess() {
-        Runnable exit = () -> System.exit(0);
-        on("TERM", exit);
-        on("INT", exit);
-    }
-
     /**
      * Runs an action for each signal with this name.
      *
      * @param action runs on a thread of its own
      */
-    static void on(String name, Runnable action) {
+    public static void on(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");

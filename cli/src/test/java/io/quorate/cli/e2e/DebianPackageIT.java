@@ -58,6 +58,28 @@ class DebianPackageIT {
         assertThat(ran.out())
                 .contains("base-path = \"/var/lib/quorate\"")
                 .contains("chain = \"" + config.resolve("genesis.json") + "\"");
+        assertThatCommandsUseTheClassArchive();
+    }
+
+    /** The first command of a node has made it, as it does when the package is installed. */
+    private void assertThatCommandsUseTheClassArchive() throws Exception {
+        String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
+        Programs.Ran ran = Programs.run(
+                root,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "QUORATE_JAVA_OPTS=-Xlog:class+load::none",
+                        quorate,
+                        "key",
+                        "inspect",
+                        "--alice"));
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.out().lines())
+                .contains(
+                        "io.quorate.cli.KeyCommand source: shared objects file",
+                        "org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
     }
 
     @Test

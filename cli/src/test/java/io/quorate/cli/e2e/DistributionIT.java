@@ -111,7 +111,7 @@ class DistributionIT {
     }
 
     @Test
-    void theDistributionHasNativeLibrariesOfSupportedPlatformsOnly() throws Exception {
+    void theDistributionRunsWithNativeLibrariesOfSupportedPlatformsOnly() throws Exception {
         assertThat(natives())
                 .contains(
                         "librocksdbjni-linux64.so",
@@ -121,29 +121,21 @@ class DistributionIT {
                         "libnetty_transport_native_epoll_x86_64.so",
                         "libnetty_transport_native_epoll_aarch_64.so")
                 .allMatch(name -> name.endsWith(".so") && !name.matches(".*(linux32|ppc64|riscv|s390).*"));
-    }
+        try (Stream<Path> files = Files.list(home)) {
+            Path jar = files.filter(file -> file.toString().endsWith(".jar"))
+                    .findFirst()
+                    .orElseThrow();
+            String java =
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            List<String> devnet = List.of("devnet", "--validators", "1", "--exit-after-demo", "--base-path");
+            List<String> command = new ArrayList<>(List.of(java, "-cp", jar.toString(), "io.quorate.cli.Main"));
+            command.addAll(devnet);
+            command.add(home.resolve("validators").toString());
 
-    /** The archive exists only if the distribution's validators have made a decision and answered commands. */
-    @Test
-    void afterTheFirstStartOfANodeCommandsTakeTheirClassesFromAnArchive() throws Exception {
-        String quorate = home.resolve("bin/quorate").toString();
-        Programs.run(home, "", List.of(quorate, "node", "--help"), 10);
+            Programs.Ran ran = Programs.run(home, "", command);
 
-        Programs.Ran ran = Programs.run(
-                home,
-                "",
-                List.of(
-                        "/usr/bin/env",
-                        "QUORATE_JAVA_OPTS=-Xlog:class+load::none",
-                        quorate,
-                        "key",
-                        "inspect",
-                        "--alice"));
-
-        assertThat(ran.err()).isEmpty();
-        assertThat(ran.out().lines())
-                .contains(
-                        "io.quorate.cli.KeyCommand source: shared objects file",
-                        "org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
+            assertThat(ran.status()).as(ran.toString()).isZero();
+            assertThat(ran.out()).contains("decided: \"blue\"");
+        }
     }
 }

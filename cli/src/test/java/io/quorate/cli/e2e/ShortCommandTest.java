@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A short command does without what takes Java long. {@link DistributionIT} tests its class archive. */
+/** A short command does without what takes Java long. {@link DebianPackageIT} tests its class archive. */
 class ShortCommandTest {
     @TempDir
     private Path directory = Path.of("");

@@ -36,9 +36,9 @@ final class AccountOptions {
         return basePath.isPresent() || development.get().isPresent();
     }
 
-    Signer account(Terminal terminal) {
+    Signer account(Terminal terminal, SignatureScheme votes) {
         return developmentKeys()
-                .map(keys -> keys.account().signer())
+                .map(keys -> keys.account(votes).signer())
                 .orElseGet(() -> load(KeyPurpose.ACCOUNT.id(), terminal));
     }
 

@@ -14,6 +14,9 @@ final class DevelopmentMembers {
 
     static Genesis.Member of(DevelopmentKeys keys, SignatureScheme votes) {
         return new Genesis.Member(
-                keys.id(), keys.validator(votes).publicKey(), keys.account().publicKey(), new VotingPower(STAKE));
+                keys.id(),
+                keys.validator(votes).publicKey(),
+                keys.account(votes).publicKey().address(),
+                new VotingPower(STAKE));
     }
 }

@@ -95,9 +95,10 @@ final class Devnet implements AutoCloseable {
         KeyEntry node = keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, Optional.empty());
         KeyEntry validator =
                 keystore.loadOrGenerate(KeyPurpose.VALIDATOR.id(), KeyPurpose.VALIDATOR, votes, Optional.empty());
-        KeyEntry account = keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, Optional.empty());
+        KeyEntry account =
+                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), Optional.empty());
         Genesis.Member member = new Genesis.Member(
-                name, validator.publicKey(), account.publicKey(), new VotingPower(DevelopmentMembers.STAKE));
+                name, validator.publicKey(), account.publicKey().address(), new VotingPower(DevelopmentMembers.STAKE));
         return new Identity(name, node, member, List.of("--name", name));
     }
 

@@ -71,6 +71,9 @@ final class GrantCommand implements Callable<Integer> {
     @Mixin
     private final AccountOptions keys = new AccountOptions();
 
+    @Mixin
+    private final SchemeOption scheme = new SchemeOption();
+
     GrantCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -81,8 +84,9 @@ final class GrantCommand implements Callable<Integer> {
         RpcClient client = node.client();
         Optional<JsonNode> state = find(client, grant);
         if (keys.isGiven()) {
-            AccountClient signer = new AccountClient(client, keys.account(terminal));
-            if (state.isEmpty() || isMissing(state.get(), signer.account().publicKey())) {
+            AccountClient signer = new AccountClient(client, keys.account(terminal, scheme.scheme()));
+            if (state.isEmpty()
+                    || isMissing(state.get(), signer.account().publicKey().address())) {
                 var unused = signer.submit(grant);
                 state = find(client, grant);
             }
@@ -96,7 +100,8 @@ final class GrantCommand implements Callable<Integer> {
     }
 
     private GrantStake grant() {
-        PublicKey key = OperatorException.check("--account " + account + ": ", () -> PublicKey.fromHex(account));
+        PublicKey key = OperatorException.check(
+                "--account " + account + ": ", () -> PublicKey.fromHex(account).address());
         return OperatorException.check(
                 "validator grant: ", () -> new GrantStake(id(key, stake, reference), key, new VotingPower(stake)));
     }

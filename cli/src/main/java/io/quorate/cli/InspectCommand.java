@@ -79,6 +79,7 @@ final class InspectCommand implements Callable<Integer> {
                 Keystore.openLazily(NodeKeys.directory(base.path()).resolve("instances")),
                 Optional.empty(),
                 scheme.signer(scheme.generateSeed(new SecureRandom())),
+                scheme,
                 0);
         try {
             return RpcServer.start(config, node, none, Clocks.system());

@@ -134,13 +134,13 @@ record KeyCommand(Terminal terminal) {
         }
     }
 
-    /** Only validators' keys may be of another scheme than Ed25519. */
+    /** The scheme that a key of this purpose has on a chain of this scheme. */
     private static SignatureScheme scheme(KeyPurpose purpose, SchemeOption votes) {
         SignatureScheme scheme = votes.scheme();
-        if (purpose != KeyPurpose.VALIDATOR && scheme != SignatureSchemes.ed25519()) {
-            throw OperatorException.usage("--scheme is for validator keys: all others are of ed25519");
+        if (purpose == KeyPurpose.NODE && scheme != SignatureSchemes.ed25519()) {
+            throw OperatorException.usage("a node key is always of ed25519: leave out --scheme");
         }
-        return scheme;
+        return purpose == KeyPurpose.VALIDATOR ? scheme : scheme.newest();
     }
 
     private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
@@ -155,16 +155,23 @@ record KeyCommand(Terminal terminal) {
         if (json) {
             terminal.print(CliJson.pretty(describe(name, purpose, key)));
         } else {
-            terminal.print(purpose.id() + " key " + name + ": " + key);
+            terminal.print(purpose.id() + " key " + name + ": " + onChain(purpose, key));
             if (purpose == KeyPurpose.NODE) {
                 terminal.print("peer id: " + PeerIds.of(key));
             }
         }
     }
 
+    /** The chain knows accounts and instances by the addresses of their keys. */
+    private static PublicKey onChain(KeyPurpose purpose, PublicKey key) {
+        return purpose == KeyPurpose.VALIDATOR ? key : key.address();
+    }
+
     private static ObjectNode describe(String name, KeyPurpose purpose, PublicKey key) {
         ObjectNode node = CliJson.object();
-        node.put("name", name).put("purpose", purpose.id()).put("publicKey", key.toHex());
+        node.put("name", name)
+                .put("purpose", purpose.id())
+                .put("publicKey", onChain(purpose, key).toHex());
         if (purpose == KeyPurpose.NODE) {
             node.put("peerId", PeerIds.of(key).text());
         }
@@ -197,7 +204,7 @@ record KeyCommand(Terminal terminal) {
                         name,
                         key.purpose().id(),
                         key.schemeId(),
-                        key.publicKey().brief(),
+                        onChain(key.purpose(), key.publicKey()).brief(),
                         key.encrypted() ? "" : "  (not encrypted)");
             }
         }
@@ -236,7 +243,7 @@ record KeyCommand(Terminal terminal) {
                     shown,
                     Optional.of(keys.get().node().publicKey()),
                     Optional.of(keys.get().validator(votes.scheme()).publicKey()),
-                    Optional.of(keys.get().account().publicKey()),
+                    Optional.of(keys.get().account(votes.scheme()).publicKey()),
                     votes.scheme().id());
         } else {
             Keystore keystore = AccountOptions.keystore(basePath.orElseThrow());
@@ -269,7 +276,7 @@ record KeyCommand(Terminal terminal) {
         node.ifPresent(key -> shown.put("peerId", PeerIds.of(key).text()).put("nodePublicKey", key.toHex()));
         validator.ifPresent(key -> shown.put("validatorPublicKey", key.toHex()));
         shown.put("scheme", scheme);
-        account.ifPresent(key -> shown.put("accountPublicKey", key.toHex()));
+        account.ifPresent(key -> shown.put("accountPublicKey", key.address().toHex()));
     }
 
     @Command(

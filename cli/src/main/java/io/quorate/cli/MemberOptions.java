@@ -28,7 +28,7 @@ final class MemberOptions {
                 return new Genesis.Member(
                         named[0],
                         PublicKey.fromHex(parts[0]),
-                        PublicKey.fromHex(parts[1]),
+                        PublicKey.fromHex(parts[1]).address(),
                         new VotingPower(parts.length == 3 ? Long.parseLong(parts[2]) : DevelopmentMembers.STAKE));
             }
         } catch (IllegalArgumentException e) {

@@ -8,14 +8,14 @@ import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import picocli.CommandLine.Option;
 
-/** The option that names the scheme of validators' signatures. */
+/** The option that names the scheme of a chain's signatures. */
 final class SchemeOption {
     @Option(
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
-            description = "Of validators' signatures: ed25519 (default), ml-dsa-65, falcon-1024-round3, or"
-                    + " ed25519+ml-dsa-65 or ed25519+falcon-1024-round3, where both must hold.")
+            description = "Of the chain's signatures: ed25519 (default), ml-dsa-65, falcon-1024, or"
+                    + " ed25519+ml-dsa-65 or ed25519+falcon-1024, where both must hold.")
     private String id = "ed25519";
 
     SignatureScheme scheme() {

@@ -100,7 +100,10 @@ final class TestnetCommand implements Callable<Integer> {
             String name, String host, Path directory, KeyEntry node, KeyEntry validator, KeyEntry account) {
         Genesis.Member member() {
             return new Genesis.Member(
-                    name, validator.publicKey(), account.publicKey(), new VotingPower(DevelopmentMembers.STAKE));
+                    name,
+                    validator.publicKey(),
+                    account.publicKey().address(),
+                    new VotingPower(DevelopmentMembers.STAKE));
         }
 
         String address() {
@@ -155,7 +158,7 @@ final class TestnetCommand implements Callable<Integer> {
                     output.resolve(machine),
                     fresh(KeyPurpose.NODE, SignatureSchemes.ed25519()),
                     fresh(KeyPurpose.VALIDATOR, scheme),
-                    fresh(KeyPurpose.ACCOUNT, SignatureSchemes.ed25519())));
+                    fresh(KeyPurpose.ACCOUNT, scheme.newest())));
         }
         for (Machine machine : machines) {
             OperatorException.check(

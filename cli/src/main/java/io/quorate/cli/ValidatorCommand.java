@@ -93,7 +93,7 @@ record ValidatorCommand(Terminal terminal) {
                             description = "What people call it: 1 to 64 of A-Z a-z 0-9 . _ -")
                     String name)
             throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal));
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
         Signer votes = keys.validator(terminal, scheme.scheme());
         PublicKey key = votes.publicKey();
         byte[] statement = KeyProofs.join(account.chain(), account.account().publicKey(), key);
@@ -106,8 +106,9 @@ record ValidatorCommand(Terminal terminal) {
             name = "leave",
             header = "Ask to leave the validators. Keep the node running until the next epoch goes on.",
             footer = {"", "Example:", "  quorate validator leave --base-path /var/lib/quorate"})
-    int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys) throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal));
+    int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
+            throws InterruptedException {
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
         return printPending(node, account, new Operation.Leave(), "it votes no more");
     }
 
@@ -115,8 +116,9 @@ record ValidatorCommand(Terminal terminal) {
             name = "unjail",
             header = "Ask, once jailed for an invalid proposal, to be let in again.",
             footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
-    int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys) throws InterruptedException {
-        AccountClient account = new AccountClient(node.client(), keys.account(terminal));
+    int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
+            throws InterruptedException {
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
         return printPending(node, account, new Operation.Unjail(), "it votes again");
     }
 
@@ -125,7 +127,7 @@ record ValidatorCommand(Terminal terminal) {
             throws InterruptedException {
         ObjectNode answer = account.submit(request);
         JsonNode set = account.client().call("consensus.validators");
-        String key = account.account().publicKey().toHex();
+        String key = account.account().publicKey().address().toHex();
         // If the epoch has ended in the meantime, the change has begun.
         Optional<String> epoch = Stream.of(set.path("validators"), set.path("others"))
                 .flatMap(list -> StreamSupport.stream(list.spliterator(), false))

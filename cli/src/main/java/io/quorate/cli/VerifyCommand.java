@@ -83,11 +83,11 @@ final class VerifyCommand implements Callable<Integer> {
         Outcome outcome = verifier.verify(bytes(file.orElseThrow()), pin);
         boolean proven = outcome instanceof Outcome.Proven;
         if (json) {
-            terminal.print(CliJson.pretty(described(outcome, genesis.scheme())));
+            terminal.print(CliJson.pretty(described(outcome)));
         } else if (outcome instanceof Outcome.Proven fact) {
             terminal.print("proven: " + Statement.of(fact));
             if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
-                terminal.print("signed with " + genesis.scheme());
+                terminal.print("signed with " + String.join(" and ", fact.schemes()));
             }
             if (!fact.pinned()) {
                 terminal.print("note: " + OfflineVerifier.UNPINNED);
@@ -108,7 +108,7 @@ final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static ObjectNode described(Outcome outcome, String scheme) {
+    private static ObjectNode described(Outcome outcome) {
         if (outcome instanceof Outcome.Refused refused) {
             return CliJson.object()
                     .put("proven", false)
@@ -125,7 +125,7 @@ final class VerifyCommand implements Callable<Integer> {
                 .put("certifiedBlockId", proven.certified().id().toString())
                 .put("signedPower", proven.signed().toString())
                 .put("totalPower", proven.total().toString())
-                .put("scheme", scheme)
+                .put("scheme", String.join(",", proven.schemes()))
                 .put("steps", proven.steps())
                 .put("pinned", proven.pinned());
         if (!proven.pinned()) {

@@ -41,7 +41,7 @@ public final class TransactionBuilder {
     }
 
     /**
-     * Builds the transaction and signs it with the sender's Ed25519 key.
+     * Builds the transaction and signs it with the sender's key, which is of Ed25519 or of the chain's scheme.
      *
      * @throws IllegalArgumentException if there is no operation, or the operations do not fit into a transaction
      */

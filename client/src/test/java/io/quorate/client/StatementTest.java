@@ -76,7 +76,7 @@ class StatementTest {
                 Hash.ZERO,
                 Hash.ZERO);
         VotingPower power = new VotingPower(300);
-        return Statement.of(new Outcome.Proven(claim, header, header, power, power, 1, false));
+        return Statement.of(new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")));
     }
 
     @Test

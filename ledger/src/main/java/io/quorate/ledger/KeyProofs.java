@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  *   rotation  tag "quorate.rotate.v1"  | chain id 32 | account | old key | new key
  * </pre>
  *
- * <p>Each key is prefixed with its 4-byte length.
+ * <p>The account is named by its address. Each key is prefixed with its 4-byte length.
  */
 public final class KeyProofs {
     private static final byte[] JOIN = "quorate.join.v1".getBytes(StandardCharsets.US_ASCII);
@@ -25,12 +25,16 @@ public final class KeyProofs {
 
     /** The statement that a consensus key signs to serve an account. */
     public static byte[] join(ChainId chain, PublicKey account, PublicKey consensusKey) {
-        return begin(JOIN, chain).key(account).key(consensusKey).toBytes();
+        return begin(JOIN, chain).key(account.address()).key(consensusKey).toBytes();
     }
 
     /** The statement that the old and the new key sign to replace the old one. */
     public static byte[] rotation(ChainId chain, PublicKey account, PublicKey oldKey, PublicKey newKey) {
-        return begin(ROTATE, chain).key(account).key(oldKey).key(newKey).toBytes();
+        return begin(ROTATE, chain)
+                .key(account.address())
+                .key(oldKey)
+                .key(newKey)
+                .toBytes();
     }
 
     private static RecordWriter begin(byte[] tag, ChainId chain) {

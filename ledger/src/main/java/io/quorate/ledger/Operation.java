@@ -119,8 +119,9 @@ public sealed interface Operation {
                 throw new IllegalArgumentException(
                         "the id of a grant has " + Grant.ID_BYTES + " bytes, not " + id.length());
             }
-            if (account.length() != Texts.ACCOUNT_BYTES) {
-                throw new IllegalArgumentException("an account's key has " + Texts.ACCOUNT_BYTES + " bytes");
+            if (account.length() != Texts.ACCOUNT_BYTES && account.length() != PublicKey.ADDRESS_BYTES) {
+                throw new IllegalArgumentException("an account's key has " + Texts.ACCOUNT_BYTES
+                        + " bytes, and the address of a longer key " + PublicKey.ADDRESS_BYTES);
             }
             if (amount.units() < 1) {
                 throw new IllegalArgumentException("a grant is of at least 1");

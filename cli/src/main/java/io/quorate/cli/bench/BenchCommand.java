@@ -4,6 +4,8 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.client.text.Durations;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -93,6 +95,13 @@ public final class BenchCommand implements Callable<Integer> {
             defaultValue = "1",
             description = "Values that one transaction writes, 1 to 256. Default: 1.")
     private int operations;
+
+    @Option(
+            names = "--scheme",
+            paramLabel = "SCHEME",
+            defaultValue = "ed25519",
+            description = "Of the transactions' signatures: ed25519 (default), or the scheme of the chain.")
+    private String scheme = "";
 
     @Option(
             names = "--duration",
@@ -192,6 +201,8 @@ public final class BenchCommand implements Callable<Integer> {
         }
         check(problems, size >= 0 && size <= 32_768, "--size", "from 0 to 32768");
         check(problems, operations >= 1 && operations <= MAX_OPERATIONS, "--operations", "from 1 to " + MAX_OPERATIONS);
+        Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
+        check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));
         BenchOptions.Times times = new BenchOptions.Times(
                 time(problems, "--warmup", warmup, Duration.ZERO, MAX_DURATION),
                 time(problems, "--duration", duration, MIN_DURATION, MAX_DURATION));
@@ -201,7 +212,12 @@ public final class BenchCommand implements Callable<Integer> {
         }
         Pace pace = rate.<Pace>map(Pace.Open::new).orElseGet(() -> new Pace.Closed(senders));
         return new BenchOptions(
-                nodes, pace, senders, new BenchWorkload.Shape(size, operations), times, transactionTimeout);
+                nodes,
+                pace,
+                senders,
+                new BenchWorkload.Shape(size, operations, signing.orElseThrow().newest()),
+                times,
+                transactionTimeout);
     }
 
     private static void check(List<String> problems, boolean good, String option, String range) {

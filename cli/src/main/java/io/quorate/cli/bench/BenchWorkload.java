@@ -1,7 +1,6 @@
 package io.quorate.cli.bench;
 
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
@@ -38,8 +37,9 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
      *
      * @param valueBytes length of each value
      * @param operations number of values
+     * @param scheme of its signature
      */
-    record Shape(int valueBytes, int operations) {}
+    record Shape(int valueBytes, int operations, SignatureScheme scheme) {}
 
     /**
      * Creates the senders' keys.
@@ -52,7 +52,7 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
         this.chain = chain;
         this.expiry = expiry;
         this.random = new SplittableRandom(random.nextLong());
-        SignatureScheme scheme = SignatureSchemes.ed25519();
+        SignatureScheme scheme = shape.scheme();
         for (int i = 0; i < senders; i++) {
             Signer signer = scheme.signer(scheme.generateSeed(random));
             this.senders.add(signer);

@@ -23,7 +23,11 @@ class BenchWorkloadTest {
 
     private static BenchWorkload workload(int valueBytes, int operations, int senders) {
         return new BenchWorkload(
-                new Shape(valueBytes, operations), CHAIN, () -> new BlockTime(1_234), senders, new SecureRandom());
+                new Shape(valueBytes, operations, SignatureSchemes.ed25519()),
+                CHAIN,
+                () -> new BlockTime(1_234),
+                senders,
+                new SecureRandom());
     }
 
     @Test

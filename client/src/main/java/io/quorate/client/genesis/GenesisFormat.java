@@ -38,14 +38,14 @@ import java.util.List;
  *   validators            1 to 1,000, in set order, each
  *     name                as above, no two alike
  *     consensusKey        hexadecimal, of the scheme; no two alike
- *     accountKey          hexadecimal, Ed25519; no two alike
+ *     accountKey          hexadecimal, Ed25519 or an address; no two alike
  *     stake               1 to 2^61; all together at most 2^61, allotments included
  *   staking
  *     equivocationPenalty     basis points of the stake, 0 to 10,000 (500)
  *     invalidProposalPenalty  the same (100)
  *     reputation, age         whether they affect how often a validator leads (true)
  *     allotments              stake of accounts that may join the validators, up to 10,000 (none), each
- *       accountKey            hexadecimal, Ed25519; no two alike, and no validator's
+ *       accountKey            hexadecimal, Ed25519 or an address; no two alike, and no validator's
  *       stake                 1 to 2^61
  *   ledger                    limits per sender, and voting weights
  *     instances               instances registered (10,000)
@@ -54,7 +54,7 @@ import java.util.List;
  *     bytes                   bytes of state (1,073,741,824)
  *     retention               minimum time that votes of a closed decision are kept, to 876000h (168h)
  *     weights                 weights of instances whose key has no stake account, up to 10,000 (1 each), each
- *       key                   hexadecimal, Ed25519; no two alike, and none that has stake
+ *       key                   hexadecimal, Ed25519 or an address; no two alike, and none that has stake
  *       weight                1 to 2^60; all together at most 2^60
  *   restart                   only for a chain that begins with the state of another (recovery.md)
  *     chain                   hexadecimal, the id of the old chain

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,6 +68,9 @@ final class GenesisReader {
     private static final List<String> MEMBER_KEYS = List.of("name", "consensusKey", "accountKey", "stake");
 
     /** Placeholder for an unreadable key. */
+    private static final String PUBLIC_KEY =
+            "is a public development key, and the chain is not marked \"development\": generate a key";
+
     private static final PublicKey NO_KEY = PublicKey.of(new byte[] {0});
 
     private final String source;
@@ -108,10 +112,10 @@ final class GenesisReader {
                 : BlockLimits.DEFAULT_OPERATIONS;
         List<Genesis.Member> members = members(root, scheme, development);
         Staking staking = root.object("staking")
-                .map(node -> staking(node, root, members, development))
+                .map(node -> staking(node, root, members, scheme, development))
                 .orElse(Staking.DEFAULT);
         LedgerTerms ledger = root.object("ledger")
-                .map(node -> ledger(node, root, members, staking, development))
+                .map(node -> ledger(node, root, members, staking, scheme, development))
                 .orElse(LedgerTerms.DEFAULT);
         Optional<Genesis.Restart> restart = root.object("restart").map(this::restart);
         if (!problems.isEmpty()) {
@@ -122,7 +126,7 @@ final class GenesisReader {
                 name,
                 development,
                 time,
-                schemeId,
+                scheme.id(),
                 delta,
                 interval,
                 epoch,
@@ -227,7 +231,7 @@ final class GenesisReader {
                     new GenesisFields(source + ": validators[" + i + "].", nodes.get(i), MEMBER_KEYS, problems);
             String name = name(genesisFields);
             PublicKey consensus = key(genesisFields, "consensusKey", scheme, development);
-            PublicKey account = key(genesisFields, "accountKey", SignatureSchemes.ed25519(), development);
+            PublicKey account = address(genesisFields, "accountKey", scheme, development);
             long stake = genesisFields.integer("stake", 1, VotingPower.LIMIT);
             checkUnique(genesisFields, "name", List.of("name", name), seen);
             if (!consensus.equals(NO_KEY)) {
@@ -246,7 +250,12 @@ final class GenesisReader {
     }
 
     /** Missing fields default to {@link Staking#DEFAULT}. */
-    private Staking staking(JsonNode node, GenesisFields root, List<Genesis.Member> members, boolean development) {
+    private Staking staking(
+            JsonNode node,
+            GenesisFields root,
+            List<Genesis.Member> members,
+            SignatureScheme scheme,
+            boolean development) {
         GenesisFields genesisFields = new GenesisFields(source + ": staking.", node, List.of(), STAKING_KEYS, problems);
         List<JsonNode> nodes = genesisFields.list("allotments");
         if (nodes.size() > Staking.MAX_ALLOTMENTS) {
@@ -264,7 +273,7 @@ final class GenesisReader {
         for (int i = 0; i < nodes.size(); i++) {
             GenesisFields one = new GenesisFields(
                     source + ": staking.allotments[" + i + "].", nodes.get(i), ALLOTMENT_KEYS, problems);
-            PublicKey account = key(one, "accountKey", SignatureSchemes.ed25519(), development);
+            PublicKey account = address(one, "accountKey", scheme, development);
             long stake = one.integer("stake", 1, VotingPower.LIMIT);
             if (!account.equals(NO_KEY)) {
                 checkUnique(one, "accountKey", List.of("account", account), seen);
@@ -286,7 +295,12 @@ final class GenesisReader {
 
     /** Missing fields default to {@link LedgerTerms#DEFAULT}. */
     private LedgerTerms ledger(
-            JsonNode node, GenesisFields root, List<Genesis.Member> members, Staking staking, boolean development) {
+            JsonNode node,
+            GenesisFields root,
+            List<Genesis.Member> members,
+            Staking staking,
+            SignatureScheme scheme,
+            boolean development) {
         GenesisFields genesisFields = new GenesisFields(source + ": ledger.", node, List.of(), LEDGER_KEYS, problems);
         List<JsonNode> nodes = genesisFields.list("weights");
         if (nodes.size() > LedgerTerms.MAX_WEIGHTS) {
@@ -302,7 +316,7 @@ final class GenesisReader {
         for (int i = 0; i < nodes.size(); i++) {
             GenesisFields one =
                     new GenesisFields(source + ": ledger.weights[" + i + "].", nodes.get(i), WEIGHT_KEYS, problems);
-            PublicKey key = key(one, "key", SignatureSchemes.ed25519(), development);
+            PublicKey key = address(one, "key", scheme, development);
             long weight = one.integer("weight", 1, LedgerTerms.WEIGHT_LIMIT);
             if (!key.equals(NO_KEY) && !seen.add(key)) {
                 one.problem("key", "has a weight already: an account with stake weighs what its stake does");
@@ -343,6 +357,31 @@ final class GenesisReader {
         }
     }
 
+    /** Reads an account: an Ed25519 key, or the address of a key of the chain's scheme. */
+    private static PublicKey address(
+            GenesisFields genesisFields, String name, SignatureScheme votes, boolean development) {
+        String hex = genesisFields.text(name);
+        if (hex.isEmpty()) {
+            return NO_KEY;
+        }
+        if (hex.length() > 2 * PublicKey.ADDRESS_BYTES) {
+            genesisFields.problem(
+                    name, "has " + hex.length() + " characters: give the accountPublicKey of quorate key inspect");
+            return NO_KEY;
+        }
+        if (hex.length() < 2 * PublicKey.ADDRESS_BYTES || !hex.chars().allMatch(HexFormat::isHexDigit)) {
+            return key(genesisFields, name, SignatureSchemes.ed25519(), development);
+        }
+        PublicKey address = PublicKey.fromHex(hex);
+        if (!address.isHashedAddressIn(votes)) {
+            genesisFields.problem(
+                    name, "is the address of no key of " + votes.id() + ": generate a key of this scheme");
+        } else if (!development && DevelopmentKeys.isDevelopmentKey(votes, address)) {
+            genesisFields.problem(name, PUBLIC_KEY);
+        }
+        return address;
+    }
+
     /** Reads and fully checks a key; {@link #NO_KEY} if it cannot be read. */
     private static PublicKey key(
             GenesisFields genesisFields, String name, SignatureScheme scheme, boolean development) {
@@ -370,8 +409,7 @@ final class GenesisReader {
         if (!scheme.isCanonicalKey(key)) {
             genesisFields.problem(name, "is no valid key of " + scheme.id() + " (not canonical, or not of full order)");
         } else if (!development && DevelopmentKeys.isDevelopmentKey(scheme, key)) {
-            genesisFields.problem(
-                    name, "is a public development key, and the chain is not marked \"development\": generate a key");
+            genesisFields.problem(name, PUBLIC_KEY);
         }
         return key;
     }

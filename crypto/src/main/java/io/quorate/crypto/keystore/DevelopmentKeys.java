@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>Each seed is the SHA-256 hash of the text {@code quorate development key: NAME PURPOSE}, such as {@code quorate
  * development key: alice validator}. Longer seeds go on with the hashes of this text followed by {@code  2}, {@code  3}
- * and so on. Only validator keys exist for other schemes than Ed25519.
+ * and so on. Node keys are always of Ed25519.
  */
 public enum DevelopmentKeys {
     ALICE,
@@ -30,7 +30,7 @@ public enum DevelopmentKeys {
     EVE,
     FERDIE;
 
-    /** The public keys by the scheme of votes. */
+    /** The addresses of the keys, by the scheme of votes. */
     private static final ConcurrentMap<String, Set<PublicKey>> KNOWN = new ConcurrentHashMap<>();
 
     /** The name on the command line, such as {@code alice}. */
@@ -56,6 +56,11 @@ public enum DevelopmentKeys {
         return key(KeyPurpose.INSTANCE);
     }
 
+    /** The account key on chains that vote with this scheme. */
+    public KeyEntry account(SignatureScheme votes) {
+        return key(KeyPurpose.INSTANCE, votes.newest());
+    }
+
     public KeyEntry key(KeyPurpose purpose) {
         return key(purpose, SignatureSchemes.ed25519());
     }
@@ -77,15 +82,15 @@ public enum DevelopmentKeys {
 
     /** Whether a key of an account, or of a validator on a chain that votes with this scheme, is publicly known. */
     public static boolean isDevelopmentKey(SignatureScheme votes, PublicKey key) {
-        return KNOWN.computeIfAbsent(votes.id(), unused -> publicKeys(votes)).contains(key);
+        return KNOWN.computeIfAbsent(votes.id(), unused -> publicKeys(votes)).contains(key.address());
     }
 
     private static Set<PublicKey> publicKeys(SignatureScheme votes) {
         return Stream.of(values())
                 .flatMap(keys -> Stream.concat(
-                        votes.members().stream().map(keys::validator),
+                        votes.members().stream().flatMap(one -> Stream.of(keys.validator(one), keys.account(one))),
                         Arrays.stream(KeyPurpose.values()).map(keys::key)))
-                .map(KeyEntry::publicKey)
+                .map(entry -> entry.publicKey().address())
                 .collect(Collectors.toUnmodifiableSet());
     }
 }

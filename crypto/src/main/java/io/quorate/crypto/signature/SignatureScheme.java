@@ -16,6 +16,11 @@ public interface SignatureScheme {
         return List.of(this);
     }
 
+    /** The last of the {@link #members}. Keys of accounts and instances are of it from the start, as they never rotate. */
+    default SignatureScheme newest() {
+        return members().get(members().size() - 1);
+    }
+
     /** Length of the longest public key, in bytes. */
     int publicKeyLength();
 

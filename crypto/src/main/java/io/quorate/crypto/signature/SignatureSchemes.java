@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The supported signature schemes. Each is implemented by the fastest library that works on this machine. */
@@ -20,6 +21,7 @@ public final class SignatureSchemes {
             BouncyCastleEd25519.ID + "+" + BouncyCastleMlDsa.ID,
             BouncyCastleEd25519.ID + "+" + BouncyCastleFalcon.ID);
 
+    private static final Pattern SHORT_FALCON = Pattern.compile("falcon-1024(?!-)");
     private static final BouncyCastleEd25519 ED25519_REFERENCE = new BouncyCastleEd25519();
     private static final BouncyCastleMlDsa ML_DSA_REFERENCE = new BouncyCastleMlDsa();
 
@@ -28,14 +30,19 @@ public final class SignatureSchemes {
 
     private SignatureSchemes() {}
 
-    /** Ed25519 (RFC 8032), the scheme of transactions and nodes. */
+    /** Ed25519 (RFC 8032), the scheme of nodes. Each chain accepts its transactions. */
     public static SignatureScheme ed25519() {
         return Ed25519.BEST;
     }
 
-    /** The scheme that genesis files call {@code id}, if there is one. */
-    public static Optional<SignatureScheme> byId(String id) {
+    /** The scheme of this name, if there is one. {@code falcon-1024} is short for {@code falcon-1024-round3}. */
+    public static Optional<SignatureScheme> byId(String name) {
+        String id = fullId(name);
         return isKnown(id) ? Optional.of(load(id)) : Optional.empty();
+    }
+
+    private static String fullId(String name) {
+        return SHORT_FALCON.matcher(name).replaceAll(BouncyCastleFalcon.ID);
     }
 
     private static boolean isKnown(String id) {
@@ -44,10 +51,11 @@ public final class SignatureSchemes {
     }
 
     /**
-     * The scheme {@code id} with signatures that depend on seed and message only, so that simulated runs can be
+     * A scheme with signatures that depend on seed and message only, so that simulated runs can be
      * repeated. Not for real keys.
      */
-    public static Optional<SignatureScheme> repeatable(String id) {
+    public static Optional<SignatureScheme> repeatable(String name) {
+        String id = fullId(name);
         return isKnown(id) ? Optional.of(repeatableScheme(id)) : Optional.empty();
     }
 
@@ -67,8 +75,9 @@ public final class SignatureSchemes {
         };
     }
 
-    /** The libraries that implement the scheme {@code id} on this machine, with their versions. */
-    public static String library(String id) {
+    /** The libraries that implement a scheme on this machine, with their versions. */
+    public static String library(String name) {
+        String id = fullId(name);
         return isKnown(id) ? load(id).library() : "no library";
     }
 

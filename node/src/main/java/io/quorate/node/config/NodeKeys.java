@@ -52,12 +52,13 @@ public record NodeKeys(
         }
         Path basePath = config.storage().basePath();
         Keystore keystore = open(basePath);
+        SignatureScheme votes = Chains.votes(config.genesis());
         if (config.identity().development().isPresent()) {
             var keys = config.identity().development().get();
-            Optional<KeyEntry> validator = config.identity().validator()
-                    ? Optional.of(keys.validator(Chains.votes(config.genesis())))
-                    : Optional.empty();
-            return new NodeKeys(keys.node(), ValidatorKeyring.fixed(validator), keys.account(), keystore, passphrase);
+            Optional<KeyEntry> validator =
+                    config.identity().validator() ? Optional.of(keys.validator(votes)) : Optional.empty();
+            return new NodeKeys(
+                    keys.node(), ValidatorKeyring.fixed(validator), keys.account(votes), keystore, passphrase);
         }
         KeyEntry node = load(keystore, KeyPurpose.NODE, passphrase)
                 .orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
@@ -67,7 +68,7 @@ public record NodeKeys(
                     .orElseThrow(() -> OperatorException.failure("there is no validator key in " + directory(basePath)
                             + ": make one with quorate key generate --purpose validator"
                             + schemeOption(config.genesis()) + " --base-path " + basePath));
-            SignatureScheme votes = Chains.votes(config.genesis());
+
             if (!votes.members().contains(key.scheme())) {
                 throw OperatorException.failure(
                         "the validator key is of scheme " + key.scheme().id() + ", but chain "
@@ -77,12 +78,15 @@ public record NodeKeys(
             }
             validator = ValidatorKeyring.open(keystore, passphrase, key, votes);
         }
-        return new NodeKeys(
-                node,
-                validator,
-                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, passphrase),
-                keystore,
-                passphrase);
+        KeyEntry account =
+                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), passphrase);
+        if (account.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(account.scheme())) {
+            throw OperatorException.failure(
+                    "the account key is of scheme " + account.scheme().id() + ", which chain "
+                            + config.genesis().name() + " does not accept: make one of "
+                            + votes.newest().id());
+        }
+        return new NodeKeys(node, validator, account, keystore, passphrase);
     }
 
     /** The option that names the chain's scheme, if that is not the default. */

@@ -61,7 +61,7 @@ public final class ValidatorKeyring implements VotingKeys {
      */
     static ValidatorKeyring open(
             Keystore keystore, Optional<Passphrase> passphrase, KeyEntry current, SignatureScheme votes) {
-        SignatureScheme successor = votes.members().get(votes.members().size() - 1);
+        SignatureScheme successor = votes.newest();
         List<Signer> held = new ArrayList<>(List.of(current.signer()));
         Optional<Signer> next = keystore.load(NEXT, passphrase).map(KeyEntry::signer);
         next.ifPresent(held::add);

@@ -2,6 +2,7 @@ package io.quorate.node.daemon;
 
 import io.netty.util.NetUtil;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
@@ -117,6 +118,7 @@ final class Servers implements AutoCloseable {
                     instances,
                     node.keys().passphrase(),
                     node.keys().account().signer(),
+                    Chains.votes(node.genesis()).newest(),
                     settings.calls().instanceKeys());
             return RpcServer.start(settings, node, instanceKeys, Clocks.system());
         } catch (IOException e) {

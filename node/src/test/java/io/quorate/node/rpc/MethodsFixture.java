@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
@@ -18,6 +19,7 @@ final class MethodsFixture {
                 Keystore.open(directory.resolve("fixture")),
                 Optional.empty(),
                 DevelopmentKeys.ALICE.account().signer(),
+                SignatureSchemes.ed25519(),
                 10);
         return Methods.of(node, keys, workers, RpcHarness.defaults(), Clocks.system());
     }

@@ -63,6 +63,7 @@ public final class RpcHarness implements AutoCloseable {
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
                 DevelopmentKeys.ALICE.account().signer(),
+                SignatureSchemes.ed25519(),
                 config.calls().instanceKeys());
         try {
             server = RpcServer.start(config, node, keys, clocks());

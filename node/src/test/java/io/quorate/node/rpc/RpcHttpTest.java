@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.PortTakenException;
 import io.quorate.node.rpc.methods.InstanceKeys;
@@ -416,6 +417,7 @@ class RpcHttpTest {
                     Keystore.open(directory.resolve("other")),
                     Optional.empty(),
                     DevelopmentKeys.BOB.account().signer(),
+                    SignatureSchemes.ed25519(),
                     1);
             assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, Clocks.system()))
                     .isInstanceOf(PortTakenException.class)

@@ -4,6 +4,7 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
@@ -42,6 +43,7 @@ class StuckReplicaTest {
                 Keystore.open(directory.resolve("instances")),
                 Optional.empty(),
                 ALICE.account().signer(),
+                SignatureSchemes.ed25519(),
                 10);
         RpcConfig config = RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         try (Node node = LocalNodes.start(new LocalNodes(directory).config(ALICE, Map.of("chain", "dev")));

@@ -178,7 +178,7 @@ public final class Limits {
         return field(Math.max(path, 2 * field(certificate())));
     }
 
-    /** Maximum length of a transaction with evidence, rounded up to whole KiB. */
+    /** Maximum length of a transaction with evidence, rounded up to whole KiB. A long key and its signature fit too: each of the 2,000 signatures of the evidence takes 3 bytes less than {@link #field} counts. */
     int accusation() {
         return (MIN_TRANSACTION_BYTES + field(evidence()) + 1023) / 1024 * 1024;
     }

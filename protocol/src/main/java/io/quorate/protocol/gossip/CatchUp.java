@@ -1,6 +1,5 @@
 package io.quorate.protocol.gossip;
 
-import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.BlockStore;
@@ -35,6 +34,9 @@ import java.util.function.Predicate;
 public final class CatchUp {
     /** Number of blocks in a request. */
     private static final int RANGE = 64;
+
+    /** Maximum size of the certificates in one answer. With the blocks they must fit into a peer's queue for a stranger. */
+    private static final int CERTIFICATES_BYTES = 1280 * 1024;
 
     /** The fixed cost of reading, decoding and encoding a block, expressed in bytes. */
     private static final int BLOCK_COST_BYTES = 4 * 1024;
@@ -83,18 +85,20 @@ public final class CatchUp {
     private static final class Request {
         private final PeerId peer;
         private final Height from;
+        private final int count;
         private final BitSet delivered = new BitSet(RANGE);
         private long bytes;
         private int ticks;
 
-        Request(PeerId peer, Height from) {
+        Request(PeerId peer, Height from, int count) {
+            this.count = count;
             this.peer = peer;
             this.from = from;
         }
 
         boolean covers(Height height) {
             long offset = height.number() - from.number();
-            return offset >= 0 && offset < RANGE && !delivered.get((int) offset) && !isServed();
+            return offset >= 0 && offset < count && !delivered.get((int) offset) && !isServed();
         }
 
         void deliver(Block block) {
@@ -103,7 +107,7 @@ public final class CatchUp {
         }
 
         boolean isServed() {
-            return delivered.cardinality() >= RANGE || bytes >= Message.RangeRequest.MAX_BYTES;
+            return delivered.cardinality() >= count || bytes >= Message.RangeRequest.MAX_BYTES;
         }
 
         /**
@@ -143,7 +147,8 @@ public final class CatchUp {
         }
         return peers.credibleHeight(set)
                 .or(() -> request.filter(current -> proven)
-                        .map(current -> lower(current.from.plus(RANGE - 1), peers.finalizedHeight(current.peer))))
+                        .map(current ->
+                                lower(current.from.plus(current.count - 1), peers.finalizedHeight(current.peer))))
                 .map(this::wanted)
                 .filter(credible -> isBehind(head, credible));
     }
@@ -205,7 +210,15 @@ public final class CatchUp {
         } else {
             asked = Optional.of(next);
         }
-        ask(next, head.next());
+        ask(next, head.next(), range(set));
+    }
+
+    /** How many blocks to ask for. No scheme has signatures of more than twice the length of its keys. */
+    private static int range(ValidatorSet set) {
+        int certificate = set.validators().stream()
+                .mapToInt(validator -> 2 * validator.key().length())
+                .sum();
+        return Math.max(1, Math.min(RANGE, CERTIFICATES_BYTES / certificate));
     }
 
     private static PeerId after(Optional<PeerId> last, List<PeerId> candidates) {
@@ -215,9 +228,9 @@ public final class CatchUp {
                 .orElse(candidates.get(0));
     }
 
-    private void ask(PeerId peer, Height from) {
-        request = Optional.of(new Request(peer, from));
-        network.send(peer, new Message.RangeRequest(from, RANGE));
+    private void ask(PeerId peer, Height from, int count) {
+        request = Optional.of(new Request(peer, from, count));
+        network.send(peer, new Message.RangeRequest(from, count));
     }
 
     /** Whether this block's height was requested from this peer. */
@@ -238,7 +251,7 @@ public final class CatchUp {
             current.deliver(block);
             Height next = current.next();
             if (current.isServed() && next.number() - head.number() <= MAX_AHEAD && !next.isAfter(best)) {
-                ask(current.peer, next);
+                ask(current.peer, next, current.count);
             }
         });
     }
@@ -359,13 +372,10 @@ public final class CatchUp {
             Optional<Certificate> finalization = store.finalization(height);
             network.send(peer, new Message.BlockResponse(block.get(), finalization));
             bytes += block.get().header().bodySize();
-            cost += BLOCK_COST_BYTES + finalization.map(CatchUp::bytes).orElse(0L);
+            cost += BLOCK_COST_BYTES
+                    + finalization.map(Certificate::signatureBytes).orElse(0);
             height = height.next();
         }
         return cost + bytes;
-    }
-
-    private static long bytes(Certificate certificate) {
-        return certificate.signatures().stream().mapToLong(Signature::length).sum();
     }
 }

@@ -24,6 +24,9 @@ public final class RequestServer {
     /** Cost of evidence that repeats what is known, and of a vote sent against a status. */
     private static final int REPEAT_COST_BYTES = 32 * 1024;
 
+    /** The fixed costs include the signatures of a message up to this length. */
+    private static final int INCLUDED_SIGNATURE_BYTES = 1024;
+
     private final Peers peers;
     private final Network network;
     private final BlockStore store;
@@ -75,7 +78,7 @@ public final class RequestServer {
         ConsensusState state = consensus.state();
         // Whether the view has not changed since the tick before the last one.
         boolean still = settled && state.round().equals(roundAtTick);
-        statusGossip.answer(from, status, state, () -> boundary(state), newest, still);
+        statusGossip.answer(message -> answer(from, message), status, state, () -> boundary(state), newest, still);
     }
 
     /** The finalization of the previous epoch's last block. */
@@ -92,13 +95,13 @@ public final class RequestServer {
         if (!round.epoch().equals(state.round().epoch())) {
             boundary(state)
                     .filter(certificate -> certificate.round().epoch().equals(round.epoch()))
-                    .ifPresent(certificate -> network.send(from, new Message.CertificateMessage(certificate)));
+                    .ifPresent(certificate -> answer(from, new Message.CertificateMessage(certificate)));
             return;
         }
         List<Certificate> certificates = state.certificates(round.view());
-        certificates.forEach(certificate -> network.send(from, new Message.CertificateMessage(certificate)));
+        certificates.forEach(certificate -> answer(from, new Message.CertificateMessage(certificate)));
         if (certificates.isEmpty()) {
-            state.votes(round.view()).forEach(vote -> network.send(from, new Message.VoteMessage(vote)));
+            state.votes(round.view()).forEach(vote -> answer(from, new Message.VoteMessage(vote)));
         }
     }
 
@@ -112,8 +115,10 @@ public final class RequestServer {
                 .block(request.block())
                 .or(() -> store.block(request.block()))
                 .ifPresent(block -> {
+                    Optional<Certificate> finalization = ownFinalization(block);
                     charge(from, block.header().bodySize());
-                    network.send(from, new Message.BlockResponse(block, ownFinalization(block)));
+                    finalization.ifPresent(certificate -> chargeSignatures(from, certificate.signatureBytes()));
+                    network.send(from, new Message.BlockResponse(block, finalization));
                 });
     }
 
@@ -137,6 +142,22 @@ public final class RequestServer {
     /** Counts a message that repeated what is known against the peer's quota. */
     public void chargeRepeated(PeerId from) {
         charge(from, REPEAT_COST_BYTES);
+    }
+
+    /** Sends a vote or a certificate. */
+    private void answer(PeerId to, Message message) {
+        chargeSignatures(
+                to,
+                message instanceof Message.CertificateMessage shown
+                        ? shown.certificate().signatureBytes()
+                        : message.carriedVote().orElseThrow().signature().length());
+        network.send(to, message);
+    }
+
+    private void chargeSignatures(PeerId to, int bytes) {
+        if (bytes > INCLUDED_SIGNATURE_BYTES) {
+            charge(to, bytes);
+        }
     }
 
     private boolean mayTake(PeerId from, long bytes) {

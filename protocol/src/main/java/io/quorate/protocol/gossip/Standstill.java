@@ -24,6 +24,9 @@ public final class Standstill {
     private int stillTicks;
     private int rotation;
 
+    /** Ticks to wait until long certificates are paid for. */
+    private int pauseTicks;
+
     /**
      * Begins after {@code timeoutTicks} ticks without finality. The byte budget is per second, so it needs the tick
      * rate.
@@ -39,10 +42,15 @@ public final class Standstill {
         if (!state.finalized().equals(finalized)) {
             finalized = state.finalized();
             stillTicks = 0;
+            pauseTicks = 0;
             return;
         }
         stillTicks++;
         if (stillTicks < timeoutTicks) {
+            return;
+        }
+        if (pauseTicks > 0) {
+            pauseTicks--;
             return;
         }
         int budget = budgetBytes;
@@ -57,6 +65,7 @@ public final class Standstill {
             network.broadcast(rest.get(rotation));
             budget -= size(rest.get(rotation));
         }
+        pauseTicks = Math.max(0, -budget / budgetBytes);
     }
 
     private static List<Message> firsts(ConsensusState state, Optional<Certificate> newest) {
@@ -85,6 +94,8 @@ public final class Standstill {
                         + certificateMessage.certificate().signatures().stream()
                                 .mapToInt(signature -> signature.length() + 4)
                                 .sum()
-                : VOTE_BYTES;
+                : Math.max(
+                        VOTE_BYTES,
+                        message.carriedVote().orElseThrow().signature().length());
     }
 }

@@ -1,10 +1,8 @@
 package io.quorate.protocol.gossip;
 
 import io.quorate.protocol.consensus.ConsensusState;
-import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.ViewHoldings;
@@ -14,6 +12,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Builds this replica's status, and answers a peer's status with the certificates and votes that it lacks. */
@@ -21,13 +20,14 @@ public final class StatusGossip {
     /** Maximum number of messages in answer to one status. The next status asks for the rest. */
     private static final int ANSWERS = 64;
 
-    private final Peers peers;
-    private final Network network;
+    /** A certificate counts as one more message for each of these bytes, so that votes never wait behind megabytes. */
+    private static final int ANSWER_BYTES = 16 * 1024;
 
-    /** Sends to {@code peers} through {@code network}. */
-    public StatusGossip(Peers peers, Network network) {
+    private final Peers peers;
+
+    /** Gossips with {@code peers}. */
+    public StatusGossip(Peers peers) {
         this.peers = peers;
-        this.network = network;
     }
 
     /** This replica's status; {@code dissent} are its votes for subjects that got no quorum. */
@@ -44,13 +44,14 @@ public final class StatusGossip {
     /**
      * Answers a peer's status.
      *
+     * @param peer sends a message to the peer
      * @param boundary the finalization of the previous epoch's last block, if there is one
      * @param newest the highest finalization held
      * @param settled whether this replica has been in its view for a moment; before that, missing messages are most
      *     likely still in transit to the peer
      */
     public void answer(
-            PeerId peer,
+            Consumer<Message> peer,
             Status theirs,
             ConsensusState state,
             Supplier<Optional<Certificate>> boundary,
@@ -58,14 +59,14 @@ public final class StatusGossip {
             boolean settled) {
         Round ours = state.round();
         if (theirs.round().epoch().isBefore(ours.epoch())) {
-            boundary.get().ifPresent(certificate -> network.send(peer, new Message.CertificateMessage(certificate)));
+            boundary.get().ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
             return;
         }
         if (!theirs.round().epoch().equals(ours.epoch()) || !settled) {
             return;
         }
         if (theirs.finalizedRound().compareTo(state.finalized()) < 0) {
-            newest.ifPresent(certificate -> network.send(peer, new Message.CertificateMessage(certificate)));
+            newest.ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
         }
         int budget = ANSWERS;
         View from = max(theirs.finalizedRound(), state.finalized());
@@ -80,7 +81,8 @@ public final class StatusGossip {
         return a.isAfter(b) ? a.view() : b.view();
     }
 
-    private int sendLacking(PeerId peer, Status theirs, ConsensusState state, ViewHoldings held, int budget) {
+    private int sendLacking(
+            Consumer<Message> peer, Status theirs, ConsensusState state, ViewHoldings held, int budget) {
         int sent = 0;
         Optional<ViewHoldings> their = theirs.views().stream()
                 .filter(view -> view.view().equals(held.view()))
@@ -88,8 +90,8 @@ public final class StatusGossip {
         for (Certificate certificate : state.certificates(held.view())) {
             boolean has = their.map(view -> Peers.has(view, certificate.kind())).orElse(false);
             if (!has && sent < budget) {
-                network.send(peer, new Message.CertificateMessage(certificate));
-                sent++;
+                peer.accept(new Message.CertificateMessage(certificate));
+                sent += 1 + certificate.signatureBytes() / ANSWER_BYTES;
             }
         }
         boolean decidedHere = held.notarized() || held.nullified();
@@ -101,7 +103,7 @@ public final class StatusGossip {
             boolean told =
                     held.votes().stream().anyMatch(holding -> holding.subject().equals(vote.subject()));
             if (useful && told && sent < budget && !hasVote(their, vote)) {
-                network.send(peer, new Message.VoteMessage(vote));
+                peer.accept(new Message.VoteMessage(vote));
                 sent++;
             }
         }

@@ -39,8 +39,8 @@ public final class Verifier {
      * A verifier for one chain.
      *
      * @param limits the maximum size of a block, from genesis
-     * @param votes the signature scheme of consensus votes
-     * @param transactions the signature scheme of transactions (Ed25519)
+     * @param votes the signature scheme of consensus votes, and of transactions with long keys
+     * @param transactions the signature scheme of all other transactions (Ed25519)
      * @param known a cache of valid transactions
      */
     public Verifier(
@@ -120,7 +120,7 @@ public final class Verifier {
     private <T> Verdict<T> signed(T value, PublicKey by, byte[] message, Signature signature) {
         return votes.verify(by, message, signature)
                 ? accepted(value)
-                : new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature of validator key " + by);
+                : new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature of validator key " + by.brief());
     }
 
     /** Checks a certificate under the set of its epoch: length, membership and power first, then the signatures. */
@@ -255,7 +255,8 @@ public final class Verifier {
     }
 
     private boolean isWellSigned(Transaction transaction) {
-        return transactions.verify(transaction.sender(), transaction.signingBytes(), transaction.signature());
+        SignatureScheme scheme = transaction.hasLongKey() ? votes : transactions;
+        return scheme.verify(transaction.key(), transaction.signingBytes(), transaction.signature());
     }
 
     private static <T> Verdict<T> accepted(T value) {

@@ -3,6 +3,7 @@ package io.quorate.protocol.receipt;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.VotingPower;
+import java.util.List;
 
 /** The result of checking a receipt. */
 public sealed interface Outcome {
@@ -16,6 +17,7 @@ public sealed interface Outcome {
      * @param total the total power of the validator set
      * @param steps number of certified blocks from the start of trust to {@code certified}, that one included
      * @param pinned whether the receipt contains a pinned block
+     * @param schemes the schemes of the signatures in the receipt; it is as strong as the weakest
      */
     record Proven(
             ChainReceipt.Claim claim,
@@ -24,7 +26,8 @@ public sealed interface Outcome {
             VotingPower signed,
             VotingPower total,
             int steps,
-            boolean pinned)
+            boolean pinned,
+            List<String> schemes)
             implements Outcome {}
 
     /** A check failed; {@code reason} is for people. */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class ReceiptVerifier {
     private final Genesis genesis;
+    private final SignatureScheme votes;
     private final EntryNames names;
     private final Verifier certificates;
 
@@ -40,6 +41,7 @@ public final class ReceiptVerifier {
      */
     public ReceiptVerifier(Genesis genesis, SignatureScheme votes, EntryNames names) {
         this.genesis = genesis;
+        this.votes = votes;
         this.names = names;
         this.certificates = Verifier.of(genesis, votes, votes);
     }
@@ -76,10 +78,21 @@ public final class ReceiptVerifier {
                     last.set().powerOf(last.certificate().signers()),
                     last.set().total(),
                     receipt.steps().size(),
-                    pin.isPresent());
+                    pin.isPresent(),
+                    schemes(receipt));
         } catch (Refusal refusal) {
             return new Outcome.Refused(refusal.check, refusal.reason);
         }
+    }
+
+    /** The length of a valid signature names its scheme. */
+    private List<String> schemes(ChainReceipt receipt) {
+        return votes.members().stream()
+                .filter(scheme -> receipt.steps().stream()
+                        .flatMap(step -> step.certificate().signatures().stream())
+                        .anyMatch(signature -> signature.length() == scheme.signatureLength()))
+                .map(SignatureScheme::id)
+                .toList();
     }
 
     /** Checks certified headers that are to lead from genesis to the last one. Returns the first failed check, if any. */

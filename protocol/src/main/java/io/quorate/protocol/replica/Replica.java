@@ -96,7 +96,7 @@ public final class Replica implements Ingress.Knowledge {
         Duration delta = consensusConfig.delta();
         this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta.dividedBy(4));
         this.fetcher = new Fetcher(peers, outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
-        this.statusGossip = new StatusGossip(peers, outbox);
+        this.statusGossip = new StatusGossip(peers);
         this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         if (replicaPorts.store().head().isEmpty()) {

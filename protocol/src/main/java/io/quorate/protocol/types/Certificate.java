@@ -60,4 +60,9 @@ public record Certificate(Subject subject, Signers signers, List<Signature> sign
         }
         return votes;
     }
+
+    /** Length of all signatures together, in bytes. */
+    public int signatureBytes() {
+        return signatures.stream().mapToInt(Signature::length).sum();
+    }
 }

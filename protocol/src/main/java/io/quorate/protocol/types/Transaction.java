@@ -20,6 +20,12 @@ import java.util.RandomAccess;
  *   chain id 32 | sender 32 | salt 16 | expiry 8 | operation count 2 | (length 4 | operation)* | signature 64
  * </pre>
  *
+ * <p>That is the form for Ed25519. A longer key goes on after the expiry, and its length names its scheme. The signature then takes all bytes after the operations:
+ *
+ * <pre>
+ *   chain id 32 | start of key 32 | salt 16 | expiry 8 | 0x8000 + key length 2 | rest of key | operation count 2 | ...
+ * </pre>
+ *
  * <p>All numbers are big-endian. The signature covers a domain tag and all bytes before the signature. Only the
  * application knows what an operation means. Immutable. The signature is not checked here: see {@code Verified}.
  */
@@ -42,21 +48,24 @@ public final class Transaction {
     private static final int FOOTPRINT_BYTES = 512;
     private static final int KEY_BYTES = 32;
     private static final int SIGNATURE_BYTES = 64;
+    private static final int LONG_KEY = 0x8000;
     private static final int FIXED_BYTES = Hash.SIZE + KEY_BYTES + SALT_BYTES + Long.BYTES + Short.BYTES;
     private static final byte[] SIGNING_DOMAIN = "quorate.transaction.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ID_DOMAIN = "quorate.transaction.id.v1".getBytes(StandardCharsets.US_ASCII);
 
     private final byte[] bytes;
     private final ChainId chain;
+    private final PublicKey key;
     private final PublicKey sender;
     private final BlockTime expiry;
     private final Operations operations;
     private final TransactionId id;
 
-    private Transaction(byte[] bytes, ChainId chain, PublicKey sender, BlockTime expiry, Operations operations) {
+    private Transaction(byte[] bytes, ChainId chain, PublicKey key, BlockTime expiry, Operations operations) {
         this.bytes = bytes;
         this.chain = chain;
-        this.sender = sender;
+        this.key = key;
+        this.sender = key.address();
         this.expiry = expiry;
         this.operations = operations;
         this.id = new TransactionId(Sha256.hash(ID_DOMAIN, body()));
@@ -77,10 +86,15 @@ public final class Transaction {
         byte[] copy = Arrays.copyOf(bytes, bytes.length);
         ByteBuffer in = ByteBuffer.wrap(copy, 0, copy.length - SIGNATURE_BYTES);
         ChainId chain = new ChainId(Hash.of(take(in, Hash.SIZE)));
-        PublicKey sender = PublicKey.of(take(in, KEY_BYTES));
+        byte[] key = take(in, KEY_BYTES);
         take(in, SALT_BYTES);
         BlockTime expiry = new BlockTime(in.getLong());
         int count = Short.toUnsignedInt(in.getShort());
+        if (count > LONG_KEY + PublicKey.ADDRESS_BYTES && count <= LONG_KEY + PublicKey.MAX_BYTES) {
+            key = concat(key, take(in, count - LONG_KEY - KEY_BYTES));
+            checkLength(in, Short.BYTES);
+            count = Short.toUnsignedInt(in.getShort());
+        }
         if (count < 1 || count > MAX_OPERATIONS) {
             throw new IllegalArgumentException(
                     "a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + count);
@@ -88,6 +102,7 @@ public final class Transaction {
         if (count > 1 && bytes.length > MAX_BYTES) {
             throw tooLong(bytes, MAX_BYTES);
         }
+        int start = in.position();
         int[] ends = new int[count];
         for (int i = 0; i < count; i++) {
             if (in.remaining() < Integer.BYTES) {
@@ -98,10 +113,10 @@ public final class Transaction {
             ends[i] = in.position() + length;
             in.position(ends[i]);
         }
-        if (in.hasRemaining()) {
+        if (in.remaining() > (key.length == KEY_BYTES ? 0 : Signature.MAX_BYTES - SIGNATURE_BYTES)) {
             throw new IllegalArgumentException("a transaction has " + in.remaining() + " bytes left over");
         }
-        return new Transaction(copy, chain, sender, expiry, new Operations(copy, ends));
+        return new Transaction(copy, chain, PublicKey.of(key), expiry, new Operations(copy, start, ends));
     }
 
     /**
@@ -110,22 +125,29 @@ public final class Transaction {
      */
     private static final class Operations extends AbstractList<byte[]> implements RandomAccess {
         private final byte[] whole;
+        private final int start;
         private final int[] ends;
 
-        Operations(byte[] whole, int[] ends) {
+        Operations(byte[] whole, int start, int[] ends) {
+            this.start = start;
             this.whole = whole;
             this.ends = ends;
         }
 
         @Override
         public byte[] get(int index) {
-            int before = index == 0 ? FIXED_BYTES : ends[index - 1];
+            int before = index == 0 ? start : ends[index - 1];
             return Arrays.copyOfRange(whole, before + Integer.BYTES, ends[index]);
         }
 
         @Override
         public int size() {
             return ends.length;
+        }
+
+        /** Where the signature begins. */
+        int end() {
+            return ends[ends.length - 1];
         }
     }
 
@@ -149,21 +171,29 @@ public final class Transaction {
     /** 16 bytes that distinguish transactions of the same content. */
     public record Salt(long high, long low) {}
 
-    /** A transaction that is not signed yet. */
+    /** A transaction that is not signed yet. {@code sender} is the whole key, not its address. */
     public record Draft(ChainId chain, PublicKey sender, Salt salt, BlockTime expiry, List<byte[]> operations) {
         /** The body's bytes, before the signature. */
         private byte[] body() {
-            int size = FIXED_BYTES;
+            byte[] key = sender.toBytes();
+            if (key.length != KEY_BYTES && key.length <= PublicKey.ADDRESS_BYTES) {
+                throw new IllegalArgumentException("no scheme has keys of " + key.length + " bytes");
+            }
+            int rest = key.length - KEY_BYTES;
+            int size = FIXED_BYTES + (rest == 0 ? 0 : Short.BYTES + rest);
             for (byte[] operation : operations) {
                 size = Math.addExact(size, Integer.BYTES + operation.length);
             }
             ByteBuffer out = ByteBuffer.allocate(size)
                     .put(chain.hash().toBytes())
-                    .put(sender.toBytes())
+                    .put(key, 0, KEY_BYTES)
                     .putLong(salt.high())
                     .putLong(salt.low())
-                    .putLong(expiry.millis())
-                    .putShort((short) operations.size());
+                    .putLong(expiry.millis());
+            if (rest > 0) {
+                out.putShort((short) (LONG_KEY + key.length)).put(key, KEY_BYTES, rest);
+            }
+            out.putShort((short) operations.size());
             for (byte[] operation : operations) {
                 out.putInt(operation.length).put(operation);
             }
@@ -191,7 +221,7 @@ public final class Transaction {
     }
 
     private byte[] body() {
-        return Arrays.copyOf(bytes, bytes.length - SIGNATURE_BYTES);
+        return Arrays.copyOf(bytes, operations.end());
     }
 
     /** All bytes, signature included. The array is shared for speed: never change it. */
@@ -216,7 +246,7 @@ public final class Transaction {
 
     /** The sender's signature. */
     public Signature signature() {
-        return Signature.of(Arrays.copyOfRange(bytes, bytes.length - SIGNATURE_BYTES, bytes.length));
+        return Signature.of(Arrays.copyOfRange(bytes, operations.end(), bytes.length));
     }
 
     public ChainId chain() {
@@ -224,6 +254,16 @@ public final class Transaction {
     }
 
     /** The key that signed it. */
+    public PublicKey key() {
+        return key;
+    }
+
+    /** Whether the key is longer than one of Ed25519. It must then be of the scheme of the chain's votes. */
+    public boolean hasLongKey() {
+        return key.length() > KEY_BYTES;
+    }
+
+    /** The {@link PublicKey#address} of the key that signed it. */
     public PublicKey sender() {
         return sender;
     }

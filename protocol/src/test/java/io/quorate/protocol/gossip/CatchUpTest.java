@@ -19,6 +19,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -84,6 +85,21 @@ class CatchUpTest {
 
         assertThat(network.sent)
                 .containsExactly(new RecordingNetwork.Sent(B, new Message.RangeRequest(new Height(11), 64)));
+    }
+
+    @Test
+    void fewBlocksAreRequestedIfTheirCertificatesAreLong() {
+        ValidatorSet set = ValidatorSet.of(IntStream.range(0, 100)
+                .mapToObj(i ->
+                        new Validator(PublicKey.of(Arrays.copyOf(new byte[] {(byte) i}, 1_952)), new VotingPower(1)))
+                .toList());
+        claims(A, 100);
+        catchUp.onTick(Height.ZERO, set);
+        IntStream.rangeClosed(1, 3).forEach(height -> deliver(height, 0));
+
+        assertThat(network.messages())
+                .containsExactly(
+                        new Message.RangeRequest(new Height(1), 3), new Message.RangeRequest(new Height(4), 3));
     }
 
     /** Claims cost nothing, so only blocks that turned out final support them. */

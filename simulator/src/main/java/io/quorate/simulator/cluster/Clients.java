@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
@@ -59,13 +60,13 @@ final class Clients {
     private long salt;
     private boolean busy;
 
-    Clients(World world, SimulatedScheme scheme, Scenario scenario) {
+    Clients(World world, SimulatedScheme scheme, SignatureScheme accounts, Scenario scenario) {
         this.world = world;
         this.scenario = scenario;
         this.random = SeededRandom.of(scenario.seed(), "clients");
         this.valueSender = scheme.named("teacher");
         for (int i = 0; i < VOTERS; i++) {
-            voters.add(scheme.named("voter " + i));
+            voters.add(ValidatorKeys.named(i % 2 == 0 ? accounts : scheme, "voter " + i));
         }
         Signer owner = scheme.named("owner");
         for (int i = 0; i < STORE_CLIENTS; i++) {

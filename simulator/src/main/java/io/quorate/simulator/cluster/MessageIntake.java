@@ -9,6 +9,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The way of messages into one node: within the sender's rate, then checked as in the daemon. Messages of the next epoch
@@ -76,7 +77,9 @@ final class MessageIntake {
         Replica running = node.replica().orElseThrow();
         node.byzantineBehavior().ifPresent(behavior -> behavior.received(message));
         connections.received(from, message);
-        Optional<Input> input = ingress.flatMap(entrance -> entrance.receive(from.id(), message));
+        Supplier<Optional<Input>> verify = () -> ingress.flatMap(entrance -> entrance.receive(from.id(), message));
+        Optional<Input> input =
+                world.costs().map(model -> model.checking(node, verify)).orElseGet(verify);
         if (input.isPresent() && input.get() instanceof Input.Received received) {
             inputs.add(new StepInputs.Arrival(from, received));
             return;

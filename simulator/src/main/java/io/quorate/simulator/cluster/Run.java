@@ -9,6 +9,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.network.SimulatedNetwork;
+import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +45,8 @@ public final class Run {
     private long heightAtHeal;
     private long viewsAtHeal;
 
-    private Run(Scenario scenario, List<RunObserver> observers) {
-        this.world = new World(scenario, observers);
+    private Run(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs) {
+        this.world = new World(scenario, observers, ledger -> ledger, costs);
         this.faultInjector = new FaultInjector(world);
         this.penaltyCheck = new PenaltyCheck(world);
         this.forkExamination = new ForkExamination(world);
@@ -53,7 +54,12 @@ public final class Run {
 
     /** Runs a scenario and reports its events. */
     public static RunResult of(Scenario scenario, List<RunObserver> observers) {
-        Run run = new Run(scenario, observers);
+        return of(scenario, observers, Optional.empty());
+    }
+
+    /** Runs a scenario in which simulated signatures may have costs. */
+    public static RunResult of(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs) {
+        Run run = new Run(scenario, observers, costs);
         Optional<Violation> violation = Optional.empty();
         try {
             run.runWithFaults();

@@ -39,6 +39,9 @@ public interface RunObserver {
     /** A message is lost on its way. */
     default void lost(long now, int from, int to, Message message) {}
 
+    /** A machine checked signatures of votes, or sent bytes. Only runs with costs report this. */
+    default void spent(int machine, long checks, long bytes) {}
+
     /** A machine entered a round. */
     default void entered(long now, int machine, Round round, int leader) {}
 

@@ -339,6 +339,8 @@ final class SimulatedNode {
         return Stream.of(signer, later)
                 .filter(key -> key.equals(signer) || holdsLaterKey)
                 .map(key -> isHonest() ? lostVotes.watched(key) : key)
+                .map(key ->
+                        world.costs().map(model -> model.charging(this, key)).orElse(key))
                 .toList();
     }
 

@@ -12,7 +12,6 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.scenario.Scenario;
-import io.quorate.simulator.scheme.SimulatedScheme;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,21 +38,21 @@ final class ValidatorKeys {
      */
     record Keys(Signer first, Signer later, Signer account) {}
 
-    ValidatorKeys(Scenario scenario, SignatureScheme votes, SimulatedScheme accounts) {
-        SignatureScheme successor = votes.members().get(votes.members().size() - 1);
+    ValidatorKeys(Scenario scenario, SignatureScheme votes, SignatureScheme accounts) {
+        SignatureScheme successor = votes.newest();
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < scenario.nodes(); i++) {
             Keys keys = new Keys(
                     named(votes.members().get(0), "validator " + i),
                     named(successor, "validator " + i + " later"),
-                    accounts.named("account " + i));
+                    named(accounts, "account " + i));
             validators.add(keys);
             numbers.put(keys.first().publicKey(), i);
             numbers.put(keys.later().publicKey(), i);
             members.add(new Genesis.Member(
                     "node " + i,
                     keys.first().publicKey(),
-                    keys.account().publicKey(),
+                    keys.account().publicKey().address(),
                     new VotingPower(scenario.powers().get(i))));
         }
         this.genesis = new Genesis(
@@ -70,7 +69,7 @@ final class ValidatorKeys {
     }
 
     /** The signer whose seed repeats the hash of a name. */
-    private static Signer named(SignatureScheme scheme, String name) {
+    static Signer named(SignatureScheme scheme, String name) {
         byte[] hash = Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes();
         byte[] seed = new byte[scheme.seedLength()];
         for (int i = 0; i < seed.length; i++) {
@@ -95,6 +94,7 @@ final class ValidatorKeys {
 
     /** Whether a validator's account sent this transaction, to submit evidence or to change the set. */
     boolean isOfValidator(Transaction transaction) {
-        return validators.stream().anyMatch(keys -> keys.account().publicKey().equals(transaction.sender()));
+        return validators.stream()
+                .anyMatch(keys -> keys.account().publicKey().address().equals(transaction.sender()));
     }
 }

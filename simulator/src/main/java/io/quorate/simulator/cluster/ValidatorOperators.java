@@ -51,7 +51,7 @@ final class ValidatorOperators {
 
     private Optional<ValidatorAccount> account(SimulatedNode simulatedNode, int validator) {
         return new LedgerQueries(simulatedNode.store().state())
-                .validator(world.keys().of(validator).account().publicKey());
+                .validator(world.keys().of(validator).account().publicKey().address());
     }
 
     void leave(int validator) {

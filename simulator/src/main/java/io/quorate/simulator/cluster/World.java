@@ -26,6 +26,7 @@ import io.quorate.simulator.check.ProgressCheck;
 import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.EventQueue;
@@ -53,6 +54,7 @@ final class World implements NodeRoles {
     private final List<RunObserver> observers;
     private final EventQueue queue = new EventQueue();
     private final SignatureScheme scheme;
+    private final Optional<CostModel> costs;
     private final ValidatorKeys keys;
     private final Verifier verifier;
     private final SharedGenesis application;
@@ -71,19 +73,24 @@ final class World implements NodeRoles {
 
     private Optional<ProgressCheck> progressCheck = Optional.empty();
 
-    World(Scenario scenario, List<RunObserver> observers) {
-        this(scenario, observers, ledger -> ledger);
-    }
-
     /** Creates a world whose application is based on the ledger. */
-    World(Scenario scenario, List<RunObserver> observers, UnaryOperator<Application> application) {
+    World(
+            Scenario scenario,
+            List<RunObserver> observers,
+            UnaryOperator<Application> application,
+            Optional<Costs> costs) {
         this.scenario = scenario;
         this.observers = List.copyOf(observers);
         SimulatedScheme simulated = new SimulatedScheme(scenario.seed());
         String schemeId = scenario.chain().scheme();
-        this.scheme = SignatureSchemes.byId(schemeId).orElse(simulated);
-        this.keys = new ValidatorKeys(
-                scenario, SignatureSchemes.repeatable(schemeId).orElse(simulated), simulated);
+        this.costs = costs.map(given -> new CostModel(this, given));
+        SimulatedScheme votes = this.costs.map(CostModel::votes).orElse(simulated);
+        this.scheme = SignatureSchemes.byId(schemeId).orElse(votes);
+        SignatureScheme signing = SignatureSchemes.repeatable(schemeId).orElse(votes);
+        // The simulated scheme stands in for transactions of Ed25519.
+        SignatureScheme accounts =
+                signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;
+        this.keys = new ValidatorKeys(scenario, signing, accounts);
         Genesis genesis = keys.genesis();
         this.verifier = Verifier.of(genesis, scheme, simulated);
         this.application = new SharedGenesis(application.apply(Ledger.of(genesis, scheme, simulated)), genesis);
@@ -96,7 +103,7 @@ final class World implements NodeRoles {
         addNodes();
         this.network = new SimulatedNetwork(
                 machines.size(), scenario.conditions(), SeededRandom.of(scenario.seed(), "network"));
-        this.clients = new Clients(this, simulated, scenario);
+        this.clients = new Clients(this, simulated, accounts, scenario);
         this.operators = new ValidatorOperators(this);
     }
 
@@ -147,6 +154,11 @@ final class World implements NodeRoles {
     /** Whether the run may end early. */
     boolean hasSeenEnough() {
         return observers.stream().anyMatch(RunObserver::hasSeenEnough);
+    }
+
+    /** Empty if signatures and bytes take no time. */
+    Optional<CostModel> costs() {
+        return costs;
     }
 
     EventQueue queue() {
@@ -300,7 +312,7 @@ final class World implements NodeRoles {
     /** Sends a message at a time, or now if that is past. */
     void transmit(SimulatedNode from, SimulatedNode to, Message message, long departs) {
         long now = queue.now();
-        long leaves = Math.max(now, departs);
+        long leaves = Math.max(costs.isPresent() ? costs.get().send(from, message) : now, departs);
         int arriving = to.incarnation();
         int leaving = from.incarnation();
         int[] copies = {0};
@@ -335,7 +347,8 @@ final class World implements NodeRoles {
         statistics.delivered();
         report(observer -> observer.delivered(queue.now(), from.number(), to.number(), message));
         addToFingerprint(to, from.number() * 31L + MessageKind.of(message).firstByte());
-        to.receive(from, message);
+        costs.ifPresentOrElse(
+                model -> model.inTurn(to, () -> to.receive(from, message)), () -> to.receive(from, message));
     }
 
     /** Adds an event of a node to the fingerprint of the run. */

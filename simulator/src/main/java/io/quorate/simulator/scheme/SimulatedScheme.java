@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A fast signature scheme for simulations. A signature is a keyed hash of public key and message, under a secret that
@@ -19,9 +20,17 @@ public final class SimulatedScheme implements SignatureScheme {
     private static final int SIGNATURE_BYTES = 64;
 
     private final byte[] secret;
+    private final int signatureBytes;
+    private final LongAdder checks = new LongAdder();
 
     /** Creates a scheme from its secret. */
     public SimulatedScheme(long secret) {
+        this(secret, SIGNATURE_BYTES);
+    }
+
+    /** Creates a scheme whose signatures are as long as those of a real one. */
+    public SimulatedScheme(long secret, int signatureBytes) {
+        this.signatureBytes = signatureBytes;
         this.secret = ByteBuffer.allocate(Long.BYTES).putLong(secret).array();
     }
 
@@ -37,7 +46,7 @@ public final class SimulatedScheme implements SignatureScheme {
 
     @Override
     public int signatureLength() {
-        return SIGNATURE_BYTES;
+        return signatureBytes;
     }
 
     @Override
@@ -52,6 +61,7 @@ public final class SimulatedScheme implements SignatureScheme {
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Signature signature) {
+        checks.increment();
         return key.length() == KEY_BYTES && sign(key, message).equals(signature);
     }
 
@@ -64,13 +74,18 @@ public final class SimulatedScheme implements SignatureScheme {
         return Signer.of(key, message -> sign(key, message));
     }
 
+    /** Number of signatures checked so far. */
+    public long checks() {
+        return checks.sum();
+    }
+
     /** The signer whose seed is the hash of a name. */
     public Signer named(String name) {
         return signer(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());
     }
 
     private Signature sign(PublicKey key, byte[] message) {
-        byte[] wide = new byte[SIGNATURE_BYTES];
+        byte[] wide = new byte[signatureBytes];
         System.arraycopy(Sha256.hash(secret, key.toBytes(), message).toBytes(), 0, wide, 0, Hash.SIZE);
         return Signature.of(wide);
     }

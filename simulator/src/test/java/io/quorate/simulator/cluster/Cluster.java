@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -47,7 +48,7 @@ final class Cluster implements RunObserver {
     }
 
     Cluster(Scenario scenario, UnaryOperator<Application> application) {
-        this.world = new World(scenario, List.of(this), application);
+        this.world = new World(scenario, List.of(this), application, Optional.empty());
     }
 
     static Scenario scenario(long seed, String delays, double loss, long epochMillis, long... powers) {

@@ -5,7 +5,7 @@ import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.keystore.Passphrase;
-import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -25,6 +25,7 @@ public final class InstanceKeys {
     private final Keystore keystore;
     private final Optional<Passphrase> passphrase;
     private final Signer account;
+    private final SignatureScheme scheme;
     private final int limit;
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Signer> loaded = new ConcurrentHashMap<>();
@@ -37,13 +38,16 @@ public final class InstanceKeys {
      *
      * @param passphrase encrypts the keys; empty only on a development chain
      * @param account the node's account key
+     * @param scheme of new keys
      * @param limit maximum number of keys
      * @throws KeystoreException if the keystore cannot be read
      */
-    public InstanceKeys(Keystore keystore, Optional<Passphrase> passphrase, Signer account, int limit) {
+    public InstanceKeys(
+            Keystore keystore, Optional<Passphrase> passphrase, Signer account, SignatureScheme scheme, int limit) {
         this.keystore = keystore;
         this.passphrase = passphrase;
         this.account = account;
+        this.scheme = scheme;
         this.limit = limit;
         this.stored = new AtomicInteger(keystore.list().size());
     }
@@ -96,7 +100,7 @@ public final class InstanceKeys {
             stored.decrementAndGet();
             return Optional.empty();
         }
-        KeyEntry entry = KeyEntry.generate(KeyPurpose.INSTANCE, SignatureSchemes.ed25519(), random);
+        KeyEntry entry = KeyEntry.generate(KeyPurpose.INSTANCE, scheme, random);
         try {
             keystore.store(instance, entry, passphrase);
         } catch (KeystoreException e) {

@@ -47,7 +47,7 @@ final class RegisterMethods {
         Optional<Signer> key = existing.isPresent() ? keys.find(instanceId) : keys.findOrCreate(instanceId);
         if (existing.isPresent()) {
             InstanceView known = existing.get();
-            if (key.isEmpty() || !key.get().publicKey().equals(known.publicKey())) {
+            if (key.isEmpty() || !key.get().publicKey().address().equals(known.publicKey())) {
                 throw RpcError.of(
                                 ErrorCode.TRANSACTION_REFUSED,
                                 "instance \"" + instanceId + "\" is registered by a key that this node does not have")

@@ -41,7 +41,7 @@ final class RotationMethods {
     @Doc("Replaces the key of this node's validator from the next epoch on. The node makes the new key and keeps it.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {
         ValidatorAccount.Keys keys = new LedgerQueries(node.blocks().state())
-                .validator(account.publicKey())
+                .validator(account.publicKey().address())
                 .flatMap(ValidatorAccount::keys)
                 .orElseThrow(() -> refused(FailureCode.NOT_A_VALIDATOR, "this node's account is no validator's"));
         if (keys.next().isPresent()) {

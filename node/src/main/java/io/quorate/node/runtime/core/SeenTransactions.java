@@ -1,6 +1,7 @@
 package io.quorate.node.runtime.core;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.types.Transaction;
 import java.nio.ByteBuffer;
@@ -8,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * Caches the last transactions with a valid signature, so that a transaction is not verified again when it arrives in a
- * block. An entry is the id, which covers everything except the signature, and the signature.
+ * block. An entry is the id, which covers everything except the signature, and the signature, or its hash if it is long.
  *
  * <p>The cache is one array of fixed size, because objects that live for seconds are expensive for the garbage
  * collector. It is eight-way set-associative: an id belongs to one set of eight entries, and a new entry replaces the
@@ -77,7 +78,11 @@ public final class SeenTransactions implements VerifiedTransactions {
     private static byte[] entry(Transaction transaction) {
         byte[] entry = Arrays.copyOf(transaction.id().hash().toBytes(), ENTRY_BYTES);
         byte[] bytes = transaction.bytes();
-        System.arraycopy(bytes, bytes.length - SIGNATURE_BYTES, entry, Hash.SIZE, SIGNATURE_BYTES);
+        if (transaction.hasLongKey()) {
+            System.arraycopy(Sha256.hash(transaction.signature().toBytes()).toBytes(), 0, entry, Hash.SIZE, Hash.SIZE);
+        } else {
+            System.arraycopy(bytes, bytes.length - SIGNATURE_BYTES, entry, Hash.SIZE, SIGNATURE_BYTES);
+        }
         return entry;
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ class InstanceKeysTest {
                 Keystore.open(directory),
                 Optional.empty(),
                 DevelopmentKeys.ALICE.account().signer(),
+                SignatureSchemes.ed25519(),
                 limit);
     }
 

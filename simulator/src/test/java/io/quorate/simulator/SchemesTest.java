@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.protocol.evidence.Forensics;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Chain;
@@ -14,6 +15,7 @@ import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,6 +43,25 @@ class SchemesTest {
                 new Chain(250, 200, 3_000, scheme),
                 new ClientLoad(false, 20),
                 10));
+    }
+
+    @ParameterizedTest
+    @MethodSource("schemes")
+    void forensicsNamesTheTwinsOfAFork(String scheme) {
+        assumeTrue(scheme.equals("ml-dsa-65") || ALL.equals(System.getProperty("schemes")), "run with -Dschemes=all");
+
+        // Simulated signatures find a likely scenario faster.
+        assertThat(TooManyLiars.forks()
+                        .filter(scenario -> fork(scenario).isPresent())
+                        .flatMap(scenario -> fork(scenario.withScheme(scheme)).stream())
+                        .findFirst())
+                .hasValueSatisfying(report -> assertThat(report.namesAThird()).isTrue());
+    }
+
+    private static Optional<Forensics.Report> fork(Scenario scenario) {
+        RunResult result = Simulation.run(scenario);
+        assertThat(result.accused()).noneMatch(scenario::isHonest);
+        return result.forensics().filter(report -> !report.forks().isEmpty());
     }
 
     /** Nothing may depend on the fresh randomness of real signatures, which simulated runs do without. */

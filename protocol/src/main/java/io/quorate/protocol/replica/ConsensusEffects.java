@@ -49,6 +49,11 @@ final class ConsensusEffects implements Effects {
     /** Size of written blocks after which the journal is compacted even if nothing became final. */
     private static final long STORED_BYTES = 128L << 20;
 
+    /**
+     * Maximum length of the signatures of a certificate that travels with a proposal. Most peers have formed it themselves, and the others get it by relay. See consensus.md, Propose.
+     */
+    private static final int MAX_ENTRY_BYTES = 48 * 1024;
+
     private final ReplicaPorts replicaPorts;
     private final Observer observer;
     private final SigningJournal journal;
@@ -243,7 +248,8 @@ final class ConsensusEffects implements Effects {
     public void repeat(Proposal proposal, Optional<Certificate> entry) {
         Optional<Certificate> sameEpoch = entry.filter(certificate ->
                 certificate.round().epoch().equals(proposal.round().epoch()));
-        outbox.broadcast(new Message.ProposalMessage(proposal, sameEpoch));
+        outbox.broadcast(new Message.ProposalMessage(
+                proposal, sameEpoch.filter(certificate -> certificate.signatureBytes() <= MAX_ENTRY_BYTES)));
     }
 
     @Override

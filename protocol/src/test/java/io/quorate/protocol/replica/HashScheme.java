@@ -8,6 +8,16 @@ import io.quorate.crypto.signature.Signer;
 
 /** A fast signature scheme for tests. Signatures bind key and message, but anyone can forge them. */
 final class HashScheme implements SignatureScheme {
+    private final int signatureBytes;
+
+    HashScheme() {
+        this(64);
+    }
+
+    HashScheme(int signatureBytes) {
+        this.signatureBytes = signatureBytes;
+    }
+
     @Override
     public String id() {
         return "hash";
@@ -20,7 +30,7 @@ final class HashScheme implements SignatureScheme {
 
     @Override
     public int signatureLength() {
-        return 64;
+        return signatureBytes;
     }
 
     @Override
@@ -44,9 +54,9 @@ final class HashScheme implements SignatureScheme {
         return Signer.of(key, message -> sign(key, message));
     }
 
-    private static Signature sign(PublicKey key, byte[] message) {
+    private Signature sign(PublicKey key, byte[] message) {
         byte[] hash = Sha256.hash(key.toBytes(), message).toBytes();
-        byte[] padded = new byte[64];
+        byte[] padded = new byte[signatureBytes];
         System.arraycopy(hash, 0, padded, 0, 32);
         return Signature.of(padded);
     }

@@ -87,10 +87,14 @@ final class Solo implements Network {
     }
 
     Solo(TestChain chain, int self, int journalFullAt) {
+        this(chain, self, journalFullAt, TestChain.SCHEME);
+    }
+
+    Solo(TestChain chain, int self, int journalFullAt, HashScheme votes) {
         this.chain = chain;
         this.self = self;
         this.journal = new MemorySigningJournal(disk, journalFullAt);
-        this.verifier = Verifier.of(chain.genesis, TestChain.SCHEME, TestChain.SCHEME);
+        this.verifier = Verifier.of(chain.genesis, votes, TestChain.SCHEME);
         name("root", chain.root);
     }
 

@@ -95,13 +95,14 @@ public final class Run {
     private void runWithFaults() {
         Scenario scenario = world.scenario();
         world.report(observer -> observer.begins(scenario, world));
-        boolean many = isMany(scenario);
+        boolean many = isMany(scenario) || world.costs().isPresent();
         long spread = many ? 0 : START_SPREAD_MICROS;
         int number = 0;
         for (SimulatedNode node : world.machines()) {
             world.queue().at(spread * number++ / world.machines().size(), node::start);
         }
         if (many) {
+            world.topology().startTogether();
             world.queue().at(0, world.topology()::connectAllNodes);
         }
         faultInjector.plan();

@@ -294,8 +294,9 @@ final class SimulatedNode {
         }
         resendCheck.begin(world.queue().now());
         ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL));
-        // A validator with twins skips the query for its earlier votes.
-        Replica started = new Replica(isTwin() ? config.resuming() : config, replicaPorts, world.verifier());
+        // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
+        Replica started = new Replica(
+                isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, world.verifier());
         started.start(clock.at(world.queue().now()));
         replicaObserver.started(started.snapshot().finalizedRound());
         replicaObserver.reportCertificates();

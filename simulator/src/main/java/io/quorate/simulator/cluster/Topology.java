@@ -17,6 +17,7 @@ final class Topology {
     private final TreeMap<Integer, Integer> onlyPeer = new TreeMap<>();
 
     private boolean allConnected;
+    private boolean together;
 
     /** Connects the nodes of this list, which may still grow. */
     Topology(List<SimulatedNode> nodes) {
@@ -30,7 +31,7 @@ final class Topology {
 
     /** Connects a node that has started with all others that it may connect to. */
     void connectAll(SimulatedNode node) {
-        if (nodes.size() <= LARGE_CLUSTER || allConnected) {
+        if ((nodes.size() <= LARGE_CLUSTER && !together) || allConnected) {
             nodes.forEach(other -> connect(node, other));
         }
     }
@@ -106,5 +107,10 @@ final class Topology {
                 other.disconnect(node);
             }
         }
+    }
+
+    /** Lets nodes wait for {@link #connectAllNodes}, even in a small cluster. */
+    void startTogether() {
+        together = true;
     }
 }

@@ -311,6 +311,10 @@ final class World implements NodeRoles {
 
     /** Sends a message at a time, or now if that is past. */
     void transmit(SimulatedNode from, SimulatedNode to, Message message, long departs) {
+        if (costs.isPresent() && message instanceof Message.HistoryRequest) {
+            // These queries belong to a start, and would hide the cost of the first views.
+            return;
+        }
         long now = queue.now();
         long leaves = Math.max(costs.isPresent() ? costs.get().send(from, message) : now, departs);
         int arriving = to.incarnation();

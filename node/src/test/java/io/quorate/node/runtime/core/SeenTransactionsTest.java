@@ -3,6 +3,8 @@ package io.quorate.node.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.BlockTime;
@@ -72,5 +74,22 @@ class SeenTransactionsTest {
         }
 
         assertThat(seen.contains(transaction(1))).isTrue();
+    }
+
+    @Test
+    void allOfALongSignatureCounts() {
+        Transaction.Draft draft = new Transaction.Draft(
+                transaction(1).chain(),
+                PublicKey.of(new byte[1_952]),
+                new Transaction.Salt(0, 0),
+                new BlockTime(1_000),
+                List.of(new byte[] {1}));
+        byte[] signature = new byte[3_309];
+        SeenTransactions seen = new SeenTransactions(64);
+        seen.add(draft.signed(Signature.of(signature)));
+
+        assertThat(seen.contains(draft.signed(Signature.of(signature)))).isTrue();
+        signature[0] = 1;
+        assertThat(seen.contains(draft.signed(Signature.of(signature)))).isFalse();
     }
 }

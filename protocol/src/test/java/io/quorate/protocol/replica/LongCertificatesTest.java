@@ -1,0 +1,76 @@
+package io.quorate.protocol.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Budgets count the bytes of certificates: here 67 signatures as long as those of ML-DSA-65. */
+class LongCertificatesTest {
+    private static final int SIGNATURE_BYTES = 3_309;
+    private static final int VIEWS = 12;
+
+    private final TestChain chain = new TestChain(
+            Duration.ofHours(1), LongStream.generate(() -> 1).limit(100).toArray());
+    private final Solo solo = new Solo(chain, 99, 400, new HashScheme(SIGNATURE_BYTES));
+
+    @BeforeEach
+    void itHoldsSomeNullifications() {
+        solo.hasKey = false;
+        solo.start();
+        for (int view = 1; view <= VIEWS; view++) {
+            Certificate plain = chain.certificate(
+                    Solo.nullifies(view), IntStream.range(0, 67).toArray());
+            List<Signature> padded = plain.signatures().stream()
+                    .map(signature -> Signature.of(Arrays.copyOf(signature.toBytes(), SIGNATURE_BYTES)))
+                    .toList();
+            solo.from(0, new Message.CertificateMessage(new Certificate(plain.subject(), plain.signers(), padded)));
+        }
+        solo.fire(Timer.Tick.class).fire(Timer.Tick.class);
+        solo.sent.clear();
+    }
+
+    private int sentKibibytes() {
+        return solo.sent(Message.CertificateMessage.class).stream()
+                .mapToInt(message -> message.certificate().signatureBytes() / 1024)
+                .sum();
+    }
+
+    @Test
+    void requestsArePaidForByTheirBytes() {
+        IntStream.range(0, 500).forEach(i -> solo.from(1, new Message.VoteRequest(Solo.round(1))));
+        assertThat(sentKibibytes()).isBetween(1, 4_400);
+    }
+
+    @Test
+    void theAnswerToAStatusHasAboutAMegabyte() {
+        solo.status(1, Solo.round(1), 0, Round.GENESIS);
+        assertThat(sentKibibytes()).isBetween(1, 1_250);
+    }
+
+    @Test
+    void aStandstillKeepsItsBudget() {
+        int seconds = 100;
+        IntStream.range(0, 4 * seconds).forEach(i -> solo.fire(Timer.Tick.class));
+        assertThat(sentKibibytes()).isBetween(8 * seconds, 20 * seconds);
+    }
+
+    @Test
+    void aWaitingVoteCountsWithItsSignature() {
+        Vote vote = new Vote(Solo.nullifies(1), new ValidatorIndex(0), Signature.of(new byte[SIGNATURE_BYTES]));
+        assertThat(MessageFootprint.of(new Message.VoteMessage(vote))).isGreaterThan(SIGNATURE_BYTES);
+    }
+}

@@ -475,6 +475,7 @@
                   <membership>true</membership>
                   <namespaces>true</namespaces>
                   <recovery>true</recovery>
+                  <schemes>all</schemes>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

@@ -30,8 +30,8 @@ import picocli.CommandLine.Option;
         footer = {"", "Example:", "  scripts/benchmark schemes --validators 25,100 --megabits 10000"})
 public final class SchemeBenchmark implements Callable<Integer> {
     private static final int SIGNATURES = 300;
-    private static final int ROUNDS = 7;
-    private static final int VIEWS = 12;
+    private static final int ROUNDS = 5;
+    private static final int VIEWS = 6;
     private static final int VOTE_BYTES = 105;
 
     @Option(names = "--validators", split = ",", paramLabel = "N", description = "Default: 4,7,25,100.")

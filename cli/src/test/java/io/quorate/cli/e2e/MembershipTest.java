@@ -8,6 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.node.config.GenesisFile;
@@ -140,6 +141,8 @@ class MembershipTest {
             ChainId chain = GenesisFile.read(net.resolve("genesis.json")).chain();
             Future<Integer> load = pool.submit(() -> write(machines.get(0).client(), chain, ended));
             assertThat(keyLengths()).containsOnly(32);
+            assertThat(GenesisFile.read(net.resolve("genesis.json")).members())
+                    .allMatch(member -> member.accountKey().length() == PublicKey.ADDRESS_BYTES);
 
             for (Machine machine : machines) {
                 assertThat(run(4, machine, "")).containsPattern("key [0-9a-f]{3968} votes from epoch \\d+ on");
@@ -150,6 +153,14 @@ class MembershipTest {
                     () -> keyLengths().stream().allMatch(length -> length == 1984));
             long height = height(machines.get(3));
             Await.until("blocks of the new set", this::toString, () -> height(machines.get(3)) > height + 3);
+            String receipt = directory.resolve("receipt.json").toString();
+            succeed(
+                    "receipt",
+                    "--key=load",
+                    "--out=" + receipt,
+                    "--rpc=" + machines.get(3).client().url());
+            assertThat(succeed("verify", receipt, "--chain=" + net.resolve("genesis.json")))
+                    .contains("signed with ed25519 and ed25519+ml-dsa-65");
 
             ended.set(true);
             assertThat(load.get()).as("transactions, all final").isPositive();

@@ -10,10 +10,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.OfflineVerifier;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.GenesisFile;
+import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +34,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class PostQuantumTest {
     private static final long SEED = 20251222;
-    private static final int FLIPS = Integer.getInteger("flips", 200);
+    private static final int FLIPS = 2_000;
 
     @TempDir
     private Path directory = Path.of("");
 
     @ParameterizedTest
-    @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024-round3", "ed25519+falcon-1024-round3"})
+    @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024", "ed25519+falcon-1024"})
     void aLiarIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
         assumeTrue(
                 scheme.equals("ed25519+ml-dsa-65") || "all".equals(System.getProperty("schemes")),
@@ -51,11 +57,6 @@ class PostQuantumTest {
             }
             network.startLying(network.member(DAVE), "equivocate");
             Rpc alice = network.client(network.member(ALICE));
-            for (String instance : List.of("a", "b")) {
-                alice.result("system.register", Map.of("instanceId", instance));
-                alice.result(
-                        "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
-            }
             for (Member member : honest) {
                 Await.until(
                         member.name() + " to be in an epoch without dave",
@@ -72,6 +73,16 @@ class PostQuantumTest {
             assertThat(penalty.path("name").asText()).isEqualTo("dave");
             assertThat(penalty.path("reason").asText()).isEqualTo("Equivocation");
 
+            for (String instance : List.of("a", "b")) {
+                JsonNode registered = alice.result("system.register", Map.of("instanceId", instance));
+                assertThat(PublicKey.fromHex(registered.path("publicKey").asText())
+                                .isHashedAddressIn(SignatureSchemes.byId(scheme).orElseThrow()))
+                        .isTrue();
+                assertThat(alice.result("system.register", Map.of("instanceId", instance)))
+                        .isEqualTo(registered);
+                alice.result(
+                        "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
+            }
             Path receipt = directory.resolve("receipt");
             run(
                     "receipt",
@@ -82,25 +93,79 @@ class PostQuantumTest {
                     "--protobuf",
                     "--out",
                     receipt.toString());
-            assertThat(run("verify", receipt.toString(), "--chain", genesis.toString()))
+            assertThat(verifiedOnABareRuntime(receipt, genesis))
                     .startsWith("proven: decision \"proven\" is DECIDED: \"yes\" with 2 votes")
                     .contains("signed with " + scheme);
             assertFlippedBitsAreRefused(new OfflineVerifier(GenesisFile.read(genesis)), Files.readAllBytes(receipt));
+            assertCommandsSignWith(scheme, alice.url().toString());
         }
+    }
+
+    private void assertCommandsSignWith(String scheme, String url) throws IOException {
+        Path own = directory.resolve("own");
+        String address = Rpc.JSON
+                .readTree(run(
+                        "key",
+                        "generate",
+                        "--purpose=instance",
+                        "--scheme=" + scheme,
+                        "--base-path=" + own,
+                        "--no-passphrase",
+                        "--json"))
+                .path("publicKey")
+                .asText();
+        assertThat(address).hasSize(2 * PublicKey.ADDRESS_BYTES);
+        assertThat(run("register", "own", "--key=" + own.resolve("keystore/instance.json"), "--rpc=" + url, "--json"))
+                .contains(address);
+        assertThat(run(
+                        "validator",
+                        "grant",
+                        "--account=" + address,
+                        "--stake=1",
+                        "--bob",
+                        "--scheme=" + scheme,
+                        "--rpc=" + url))
+                .contains("signed:   bob");
+        assertThat(CommandResult.of("validator", "leave", "--bob", "--rpc=" + url)
+                        .err())
+                .as("with the Ed25519 key of bob")
+                .contains("NOT_A_VALIDATOR");
+    }
+
+    private String verifiedOnABareRuntime(Path receipt, Path genesis) throws Exception {
+        Programs.Ran ran = Programs.run(
+                directory,
+                "",
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "--limit-modules=java.se,jdk.unsupported,jdk.crypto.ec",
+                        "--class-path=" + System.getProperty("java.class.path"),
+                        "io.quorate.cli.Main",
+                        "verify",
+                        receipt.toString(),
+                        "--chain=" + genesis));
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        return ran.out();
     }
 
     private static void assertFlippedBitsAreRefused(OfflineVerifier verifier, byte[] receipt) {
         Random random = new Random(SEED);
+        List<Check> checks = new ArrayList<>();
         for (int i = 0; i < FLIPS; i++) {
             int bit = random.nextInt(8 * receipt.length);
             byte[] flipped = receipt.clone();
             flipped[bit / 8] ^= (byte) (1 << (bit % 8));
             assertThat(verifier.verify(flipped, Optional.empty()))
                     .as("bit %d", bit)
-                    .isInstanceOfSatisfying(
-                            Outcome.Refused.class,
-                            refused -> assertThat(refused.reason()).isNotEmpty());
+                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
+                        assertThat(refused.reason()).isNotEmpty();
+                        checks.add(refused.check());
+                    });
         }
+        // The seal would catch each change, but a forger can compute it. So other checks must come first.
+        assertThat(checks).contains(Check.SIGNATURES, Check.SET);
+        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 100);
     }
 
     private static String run(String... words) {

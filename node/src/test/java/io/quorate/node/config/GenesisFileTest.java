@@ -3,6 +3,7 @@ package io.quorate.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.client.genesis.GenesisFormat;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -269,5 +270,19 @@ class GenesisFileTest {
                 throw new AssertionError("seed " + seed + ", round " + round, e);
             }
         }
+    }
+
+    @Test
+    void anAddressMustBeOfTheChainsSchemeAndNotPubliclyKnown() {
+        String text = new String(Chains.bytes("local4-pq"), StandardCharsets.UTF_8);
+        String address = Chains.load("local4-pq").members().get(0).accountKey().toHex();
+
+        assertThatThrownBy(() -> GenesisFormat.parse(
+                        text.replace(address, "0701" + address.substring(4)).getBytes(StandardCharsets.UTF_8),
+                        "changed"))
+                .hasMessageContaining("is the address of no key of ed25519+ml-dsa-65");
+        assertThatThrownBy(() -> GenesisFormat.parse(
+                        text.replace(": true", ": false").getBytes(StandardCharsets.UTF_8), "changed"))
+                .hasMessageFindingMatch("accountKey.{0,3}is a public development key");
     }
 }

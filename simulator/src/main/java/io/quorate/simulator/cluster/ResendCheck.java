@@ -22,6 +22,7 @@ final class ResendCheck {
     private static final long STANDSTILL_MICROS = 11_000_000;
 
     private static final long SECOND_MICROS = 1_000_000;
+    private static final long BYTES_A_SECOND = 16 * 1024;
 
     private final MemorySigningJournal journal;
     /** The votes that the node sent in this step. */
@@ -30,6 +31,9 @@ final class ResendCheck {
     private Round finalized = Round.GENESIS;
     private long finalizedAt;
     private long certifiedAt;
+
+    /** Maximum time between repetitions. One has up to three long certificates; the time of a fourth is the margin. */
+    private long pauseMicros = SECOND_MICROS;
 
     ResendCheck(MemorySigningJournal journal) {
         this.journal = journal;
@@ -49,9 +53,12 @@ final class ResendCheck {
     /** The node sends a message. */
     void sent(Message message, long now) {
         message.carriedVote().map(Vote::subject).ifPresent(votes::add);
-        if (message instanceof Message.CertificateMessage certified
-                && certified.certificate().kind() == VoteKind.FINALIZE) {
-            certifiedAt = now;
+        if (message instanceof Message.CertificateMessage certified) {
+            pauseMicros = Math.max(
+                    pauseMicros, 4 * SECOND_MICROS * certified.certificate().signatureBytes() / BYTES_A_SECOND);
+            if (certified.certificate().kind() == VoteKind.FINALIZE) {
+                certifiedAt = now;
+            }
         }
     }
 
@@ -81,6 +88,6 @@ final class ResendCheck {
         }
         boolean due = now - finalizedAt > STANDSTILL_MICROS
                 && snapshot.finalizedRound().view().number() > 0;
-        return due && now - certifiedAt > SECOND_MICROS ? Optional.of("its highest finalization") : Optional.empty();
+        return due && now - certifiedAt > pauseMicros ? Optional.of("its highest finalization") : Optional.empty();
     }
 }

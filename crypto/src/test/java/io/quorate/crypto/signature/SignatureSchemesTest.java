@@ -10,6 +10,8 @@ import org.junit.jupiter.api.condition.OS;
 class SignatureSchemesTest {
     @Test
     void schemesAreFoundByTheirIds() {
+        assertThat(SignatureSchemes.byId("ed25519+falcon-1024").map(SignatureScheme::id))
+                .contains("ed25519+falcon-1024-round3");
         assertThat(SignatureSchemes.byId("ed25519")).containsSame(SignatureSchemes.ed25519());
         for (String id : SignatureSchemes.IDS) {
             SignatureScheme scheme = SignatureSchemes.byId(id).orElseThrow();
@@ -25,7 +27,8 @@ class SignatureSchemesTest {
             "+",
             "ml-dsa-65+ed25519",
             "ed25519+ed25519",
-            "falcon-1024"
+            "falcon-512",
+            "falcon-1024,falcon-1024-round3"
         }) {
             assertThat(SignatureSchemes.byId(id)).as(id).isEmpty();
         }

@@ -8,7 +8,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * A fast signature scheme for simulations. A signature is a keyed hash of public key and message, under a secret that
@@ -21,7 +20,7 @@ public final class SimulatedScheme implements SignatureScheme {
 
     private final byte[] secret;
     private final int signatureBytes;
-    private final LongAdder checks = new LongAdder();
+    private long checks;
 
     /** Creates a scheme from its secret. */
     public SimulatedScheme(long secret) {
@@ -61,7 +60,7 @@ public final class SimulatedScheme implements SignatureScheme {
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Signature signature) {
-        checks.increment();
+        checks++;
         return key.length() == KEY_BYTES && sign(key, message).equals(signature);
     }
 
@@ -74,9 +73,9 @@ public final class SimulatedScheme implements SignatureScheme {
         return Signer.of(key, message -> sign(key, message));
     }
 
-    /** Number of signatures checked so far. */
+    /** Number of signatures checked so far; exact if one thread checked them. */
     public long checks() {
-        return checks.sum();
+        return checks;
     }
 
     /** The signer whose seed is the hash of a name. */

@@ -5,6 +5,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Four levels of the state tree in one entry: nodes 1 (the page's root) to 15, and below them 16 slots (nodes 16 to
@@ -68,12 +69,18 @@ final class Page {
                 page = fromBytes(bytes);
                 page.changed = (1 << SLOTS) - 1;
                 page.rehash();
-                if (Arrays.equals(page.toBytes(), bytes)) {
+                if (Arrays.equals(page.toBytes(), bytes) && !page.hasEmptyBranch()) {
                     return page;
                 }
             }
         }
         throw new IllegalArgumentException("this is no page of a state tree");
+    }
+
+    /** Such a branch has the hash of an empty slot, but names a page that no honest peer has. */
+    private boolean hasEmptyBranch() {
+        return IntStream.range(0, SLOTS)
+                .anyMatch(slot -> isBranch(slot) && hash(SLOTS + slot).equals(Hash.ZERO));
     }
 
     byte[] toBytes() {

@@ -244,10 +244,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         // The body counts against the budget until the service is done, even if the client disconnects before.
         ByteBudget.Share serving = share;
         share = budget.share(FREE_BYTES);
+        // A call may outlive its connection. No budget counts the headers, so the call must not keep them.
+        head = null;
+        String request = requestHead.method() + " " + requestHead.path();
         var unused = service.serve(requestHead, bytes).whenComplete((answer, failure) -> {
             HttpAnswer sent = answer;
             if (sent == null) {
-                LOG.error("{} {} was not answered", requestHead.method(), requestHead.path(), failure);
+                LOG.error("{} was not answered", request, failure);
                 sent = HttpAnswer.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "an internal error");
             }
             HttpAnswer done = sent;
@@ -255,7 +258,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             try {
                 context.executor().execute(() -> write(context, done));
             } catch (RejectedExecutionException e) {
-                LOG.debug("server closed before {} {} was answered", requestHead.method(), requestHead.path());
+                LOG.debug("server closed before {} was answered", request);
                 done.finished().run();
             }
         });

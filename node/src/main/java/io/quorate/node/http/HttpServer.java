@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
@@ -29,6 +30,12 @@ public final class HttpServer implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 4_096;
     private static final int MAX_HEADER_BYTES = 16_384;
     private static final int CHUNK_BYTES = 16_384;
+
+    /**
+     * A connection can pause only between two reads. All requests or messages of one read are decoded, and may then take
+     * thirty times their length. So reads are short.
+     */
+    private static final int READ_BYTES = 2_048;
 
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -98,6 +105,7 @@ public final class HttpServer implements AutoCloseable {
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
                 .childHandler(server.initializer());
         ChannelFuture bound = bootstrap.bind(bind).awaitUninterruptibly();
         if (!bound.isSuccess()) {
@@ -149,6 +157,8 @@ public final class HttpServer implements AutoCloseable {
                 HttpDecoderConfig decoding = new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE_BYTES)
                         .setMaxHeaderSize(MAX_HEADER_BYTES)
+                        .setHeadersFactory(new FewHeaders())
+                        .setTrailersFactory(new FewHeaders())
                         .setMaxChunkSize(CHUNK_BYTES);
                 channel.pipeline()
                         .addLast(new HttpServerCodec(decoding))

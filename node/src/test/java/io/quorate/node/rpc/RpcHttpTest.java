@@ -499,4 +499,34 @@ class RpcHttpTest {
             }
         }
     }
+
+    @Test
+    void aRequestWithHundredsOfShortHeadersIsRefused() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            assertThat(rpc.raw(post("localhost", "a:b\r\n".repeat(98), HEAD)).orElseThrow())
+                    .contains(" 200 ");
+            assertThat(rpc.raw(post("localhost", "a:b\r\n".repeat(99), HEAD)).orElseThrow())
+                    .contains(" 400 ");
+            String chunked = "POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n";
+            assertThat(rpc.raw(chunked + "a:b\r\n".repeat(101) + "\r\n").orElseThrow())
+                    .contains(" 400 ");
+        }
+    }
+
+    /** The codec ends a connection that has more than 128 requests decoded and not answered. */
+    @Test
+    void pipelinedRequestsAreDecodedOnlyAFewAtATime() throws IOException {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                Socket client = new Socket(
+                        rpc.server.address().getAddress(), rpc.server.address().getPort())) {
+            client.setSoTimeout(30_000);
+            String requests =
+                    post("localhost", "", HEAD).repeat(300) + post("localhost", "Connection: close\r\n", HEAD);
+            client.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+
+            String answers = new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+            assertThat(answers.lines().filter("HTTP/1.1 200 OK"::equals).count())
+                    .isEqualTo(301);
+        }
+    }
 }

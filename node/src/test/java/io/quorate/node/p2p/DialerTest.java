@@ -3,12 +3,21 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.DefaultEventLoop;
+import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
+import io.quorate.node.p2p.discovery.PeerExchange;
+import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.Reputation;
+import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.protocol.types.PeerId;
+import java.net.InetAddress;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DialerTest {
@@ -46,6 +55,45 @@ class DialerTest {
             assertThat(loop.pendingTasks()).isLessThanOrEqualTo(2);
         } finally {
             busy.countDown();
+            var unused = loop.shutdownGracefully();
+        }
+    }
+
+    @Test
+    void madeUpRecordsDoNotHastenTheNextDials() {
+        DefaultEventLoop loop = new DefaultEventLoop();
+        try {
+            Duration hour = Duration.ofHours(1);
+            NetworkConfig config = TestPeer.config(0)
+                    .withTimes(new NetworkConfig.Times(
+                            hour, hour, hour.dividedBy(4), hour, hour, hour, hour, hour, hour, hour));
+            Identity own = TestPeer.identity(1);
+            PeerId id = own.nodeKey().peerId();
+            PeerBook book = new PeerBook(own, new Random(1));
+            AtomicInteger dials = new AtomicInteger();
+            Dialer dialer = new Dialer(
+                    loop,
+                    config,
+                    id,
+                    new PeerTable(id, config),
+                    new Reputation(Clock.systemUTC(), hour, hour),
+                    book,
+                    new Random(1),
+                    (peer, address, announced, ending) -> dials.incrementAndGet());
+            PeerExchange exchange =
+                    new PeerExchange(new OwnRecord(own, config.listen(), List.of(), true), book, dialer::wake, () -> 0);
+            PeerExchange.Sender stranger =
+                    new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true);
+
+            for (int i = 10; i < 50; i++) {
+                PeerRecord record = PeerRecord.sign(TestPeer.identity(i), 1, List.of(TestPeer.addressOf(i, i)));
+                exchange.receive(stranger, PeerRecord.encode(List.of(record)));
+                loop.submit(() -> {}).syncUninterruptibly();
+            }
+
+            assertThat(book.size()).isEqualTo(40);
+            assertThat(dials).hasValueLessThanOrEqualTo(8);
+        } finally {
             var unused = loop.shutdownGracefully();
         }
     }

@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Requests missing blocks and certificates, from one peer after another. See consensus.md, Fetch.
@@ -34,6 +36,7 @@ public final class Fetcher {
     private static final int ASKED = 16 * LIMIT;
 
     private final Peers peers;
+    private final Predicate<PeerId> isValidator;
     private final Network network;
     private final Timers timers;
     private final Duration grace;
@@ -60,8 +63,15 @@ public final class Fetcher {
     }
 
     /** Requests a block first after {@code grace}, then at each {@code interval}. */
-    public Fetcher(Peers peers, Network network, Timers timers, Duration grace, Duration interval) {
+    public Fetcher(
+            Peers peers,
+            Predicate<PeerId> isValidator,
+            Network network,
+            Timers timers,
+            Duration grace,
+            Duration interval) {
         this.peers = peers;
+        this.isValidator = isValidator;
         this.network = network;
         this.timers = timers;
         this.grace = grace;
@@ -182,8 +192,12 @@ public final class Fetcher {
         if (attempts.made == 0 && attempts.first.filter(peers::has).isPresent()) {
             return attempts.first;
         }
-        List<PeerId> candidates =
+        List<PeerId> all =
                 want instanceof Want.Certificates certificates ? peers.likelyToHold(certificates.round()) : peers.all();
+        // Validators come first. Strangers choose their ids and their claims, and could use up all attempts.
+        List<PeerId> candidates = all.stream()
+                .sorted(Comparator.comparing(peer -> !isValidator.test(peer)))
+                .toList();
         return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(attempts.made % candidates.size()));
     }
 }

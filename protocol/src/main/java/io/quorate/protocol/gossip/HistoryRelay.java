@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * are not directly connected. See consensus.md, Before the first vote of a process.
  *
  * <p>Bounded: only the latest request of each validator of the current set is kept, and at most one new request of each
- * is accepted in a tick.
+ * is accepted in a tick, and one more if it is of a later process.
  */
 public final class HistoryRelay {
     /** Maximum number of peers to which responses are sent back. More than one, since a peer may be malicious. */
@@ -44,6 +44,8 @@ public final class HistoryRelay {
         private final List<PeerId> previousRoutes;
         private final Set<PublicKey> answered = new TreeSet<>();
         private int ticks;
+        /** Whether it replaced a request of the same tick. */
+        private boolean second;
 
         PendingRequest(HistoryQuery query, List<PeerId> previousRoutes) {
             this.query = query;
@@ -92,6 +94,7 @@ public final class HistoryRelay {
             return false;
         }
         PendingRequest fresh = new PendingRequest(query, known == null ? List.of() : known.routes);
+        fresh.second = known != null && known.ticks == 0;
         fresh.routes.add(from);
         requests.put(query.validator(), fresh);
         // Another node with the author's key must receive it, too.
@@ -104,7 +107,8 @@ public final class HistoryRelay {
 
     private static boolean isNewRequest(PendingRequest known, HistoryQuery query, boolean byAuthor) {
         if (known.ticks == 0) {
-            return false;
+            // Anybody can replay one old request in each tick. That must not keep out those of a later process.
+            return !known.second && query.started().isAfter(known.query.started());
         }
         if (known.query.started().equals(query.started())) {
             return query.attempt() > known.query.attempt();

@@ -171,7 +171,7 @@ final class KeyGuard {
         if (byOwnKey && !startup.mustSilence(query)) {
             return;
         }
-        // Not counted against the quota of the peer that forwards it: each validator may send one request per tick.
+        // Not counted against the quota of the peer that forwards it: each validator may send two requests a tick.
         if (!histories.onRequest(from, request, set(), consensus.state().round())) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import java.util.function.Predicate;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
@@ -95,9 +96,9 @@ public final class Replica implements Ingress.Knowledge {
         this.halt = new Halt(config.haltHeight());
         Duration delta = consensusConfig.delta();
         this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta.dividedBy(4));
-        this.fetcher = new Fetcher(peers, outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
-        this.statusGossip = new StatusGossip(peers);
-        this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
+this.fetcher = new Fetcher(peers, new IsValidator(this), outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
+this.statusGossip = new StatusGossip(peers);
+this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
@@ -589,7 +590,10 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
+    private record IsValidator(Replica replica) implements Predicate<PeerId> {
+@Override public boolean test(PeerId peer) { return replica.peers.validator(peer, replica.set()).isPresent(); } }
+
+private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
         @Override
         public Verdict<Vote> get() {
             return replica.verifier.vote(vote, replica.epochSets());

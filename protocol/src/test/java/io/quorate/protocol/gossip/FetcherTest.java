@@ -21,11 +21,13 @@ class FetcherTest {
     private static final Duration INTERVAL = Duration.ofMillis(125);
     private static final PeerId A = new PeerId("a");
     private static final PeerId B = new PeerId("b");
+    private static final PeerId VALIDATOR = new PeerId("z");
 
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
     private final List<Duration> armed = new ArrayList<>();
-    private final Fetcher fetcher = new Fetcher(peers, network, (timer, delay) -> armed.add(delay), GRACE, INTERVAL);
+    private final Fetcher fetcher =
+            new Fetcher(peers, VALIDATOR::equals, network, (timer, delay) -> armed.add(delay), GRACE, INTERVAL);
 
     @BeforeEach
     void twoPeersAreConnected() {
@@ -179,5 +181,18 @@ class FetcherTest {
 
     private static BlockId block(int number) {
         return new BlockId(Sha256.hash(("block " + number).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aValidatorIsAskedBeforeAnyNumberOfStrangers() {
+        for (int i = 0; i < 50; i++) {
+            peers.connected(new PeerId("a" + i), Optional.empty());
+        }
+        peers.connected(VALIDATOR, Optional.empty());
+        fetcher.wantBlock(block(1), Optional.empty());
+
+        fetcher.onTimer();
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactly(VALIDATOR);
     }
 }

@@ -275,13 +275,13 @@ class StartupTest {
      * get one each.
      */
     @Test
-    void eachValidatorGetsOneHistoryAnswerPerTick() {
+    void eachValidatorGetsAtMostTwoHistoryAnswersPerTick() {
         Solo solo = new Solo(chain, 0).start();
         for (int i = 0; i < 100; i++) {
             ask(solo, 1, Solo.peer(1), solo.clock.plus(Duration.ofMillis(i)), Round.GENESIS);
         }
 
-        assertThat(solo.sent(Message.HistoryResponse.class).size()).isEqualTo(1);
+        assertThat(solo.sent(Message.HistoryResponse.class).size()).isEqualTo(2);
     }
 
     /**

@@ -350,15 +350,16 @@ public final class PeerBook {
     }
 
     /**
-     * Records to send to other peers, in random order: up to {@code ofEach} peers that this node was connected to, and
-     * as many validators. It excludes peers known only by hearsay, so that invented ones do not spread.
+     * Records to send to other peers, in random order: up to {@code ofEach} validators, then as many peers that this
+     * node was connected to. It excludes peers known only by hearsay, so that invented ones do not spread.
      */
     synchronized List<PeerRecord> sample(int ofEach) {
         List<PeerId> seen = shuffled(entries.entrySet().stream()
                 .filter(entry -> entry.getValue().sentByPeer || entry.getValue().reachedIn != null)
                 .map(Map.Entry::getKey)
                 .toList());
-        return Stream.concat(seen.stream().limit(ofEach), validators().stream().limit(ofEach))
+        // Validators come first, since the end of a long list is not sent.
+        return Stream.concat(validators().stream().limit(ofEach), seen.stream().limit(ofEach))
                 .distinct()
                 .map(peer -> entry(peer).record)
                 .toList();

@@ -325,4 +325,20 @@ class PeerBookTest {
         Identity identity = new Identity(key(number), TestPeer.CHAIN, SignatureSchemes.ed25519(), validator);
         return PeerRecord.sign(identity, version, List.of(address));
     }
+
+    @Test
+    void longRecordsOfStrangersDoNotCrowdOutThoseOfValidators() {
+        PeerRecord validator = validatorRecord(1, 1, "192.0.2.1");
+        book.validators(Set.of(VALIDATOR.publicKey()));
+        book.learn(validator, THERE);
+        Multiaddr longName = Multiaddr.parse("/dns4/" + "abcdefghi.".repeat(24) + "/tcp/1");
+        for (int i = 10; i < 50; i++) {
+            PeerRecord stranger = PeerRecord.sign(TestPeer.identity(i), 1, Collections.nCopies(4, longName));
+            book.learn(stranger, HERE);
+            book.sentByPeer(stranger.peer());
+        }
+
+        assertThat(PeerRecord.decode(PeerRecord.encode(peerExchange.recordsToSend(LISTEN))))
+                .contains(validator);
+    }
 }

@@ -115,6 +115,12 @@ public final class Ledger implements Application {
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
+    /**
+     * A leader ends its block when the changes and results reach this size. The limits of a block do not bound them: a
+     * vote of 20 bytes may rewrite a decision of 4 KiB, and return its value.
+     */
+    private static final long PROPOSED_BYTES = 12L << 20;
+
     private final LedgerRules rules;
 
     private Ledger(LedgerRules rules) {
@@ -172,6 +178,16 @@ public final class Ledger implements Application {
 
     @Override
     public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return executeWithin(Long.MAX_VALUE, parent, context, transactions);
+    }
+
+    @Override
+    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return executeWithin(PROPOSED_BYTES, parent, context, transactions);
+    }
+
+    private Outcome executeWithin(
+            long maxBytes, ReadableState parent, BlockContext context, List<Transaction> transactions) {
         Set<TransactionId> ids = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
@@ -197,8 +213,15 @@ public final class Ledger implements Application {
         new DecisionUpkeep(overlay, context, events).run(transactions);
         TransactionExecutor executor = new TransactionExecutor(overlay, rules, context, events);
         List<Receipt> receipts = new ArrayList<>(transactions.size());
+        long receiptBytes = 0;
         for (Transaction transaction : transactions) {
-            receipts.add(executor.execute(transaction));
+            if (!receipts.isEmpty() && overlay.bytes() + receiptBytes > maxBytes) {
+                // The steps above depend on all transactions of the block, so the shorter block begins anew.
+                return execute(parent, context, transactions.subList(0, receipts.size()));
+            }
+            Receipt receipt = executor.execute(transaction);
+            receipts.add(receipt);
+            receiptBytes += 2 * receipt.footprint(); // events repeat the results
         }
         ValidatorSet next = context.lastOfEpoch()
                 ? new EpochEnd(overlay, context, rules.staking(), events).run()
@@ -284,6 +307,13 @@ public final class Ledger implements Application {
     }
 
     /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
+    /** At most how many electors a transaction lists. This is cheap, and does not check the operations. */
+    public static int electors(Transaction transaction) {
+        return transaction.operations().stream()
+                .mapToInt(OperationCodec::electors)
+                .sum();
+    }
+
     @Override
     public byte[] accusation(Evidence evidence) {
         return new SubmitEvidence(evidence).encode();

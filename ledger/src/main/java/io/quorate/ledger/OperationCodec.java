@@ -17,6 +17,7 @@ import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
 import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.ledger.state.RecordReader;
 import io.quorate.ledger.state.RecordWriter;
@@ -163,5 +164,12 @@ final class OperationCodec {
             case PRESENT -> Optional.of(new Expected.Present(Bytes.of(in.bytes())));
             default -> throw new IllegalArgumentException("an expectation is tagged 0 to 2, not " + tag);
         };
+    }
+
+    /** At most how many electors an operation lists, by its length alone: each takes a length and a character. */
+    static int electors(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == OPEN_DECISION
+                ? Math.min(Electorate.MAX_SIZE, bytes.length / (Integer.BYTES + 1))
+                : 0;
     }
 }

@@ -13,8 +13,11 @@ import java.util.Optional;
  * thread-safe.
  */
 public final class Overlay implements ReadableState {
+    private static final int ENTRY_BYTES = 64;
+
     private final ReadableState base;
     private final Map<StateKey, Optional<byte[]>> changes = new LinkedHashMap<>();
+    private long bytes;
 
     public Overlay(ReadableState base) {
         this.base = base;
@@ -28,15 +31,29 @@ public final class Overlay implements ReadableState {
 
     /** Sets the value of a key. The array is not copied: do not change it afterwards. */
     public void put(StateKey key, byte[] value) {
-        changes.put(key, Optional.of(value));
+        change(key, Optional.of(value));
     }
 
     public void delete(StateKey key) {
-        changes.put(key, Optional.empty());
+        change(key, Optional.empty());
     }
 
     public void applyTo(Overlay other) {
-        other.changes.putAll(changes);
+        changes.forEach(other::change);
+    }
+
+    private void change(StateKey key, Optional<byte[]> value) {
+        Optional<byte[]> before = changes.put(key, value);
+        bytes += length(value) + (before == null ? ENTRY_BYTES + key.length() : -length(before));
+    }
+
+    private static int length(Optional<byte[]> value) {
+        return value.isPresent() ? value.get().length : 0;
+    }
+
+    /** Estimated memory of the changes. */
+    public long bytes() {
+        return bytes;
     }
 
     /** An unmodifiable view of the changes in the order of their first writes. An empty value means that the key was removed. */

@@ -26,6 +26,9 @@ final class Finalizer {
     /** The work of a block without operations. */
     private static final int BLOCK_WORK = 100;
 
+    /** Results of this size count like one operation, since a step holds receipts and events until it ends. */
+    private static final int WORK_BYTES = 4_096;
+
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Effects effects;
@@ -156,7 +159,7 @@ final class Finalizer {
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
             tree.advance(block);
-            work += BLOCK_WORK + block.header().operationCount();
+            work += BLOCK_WORK + Math.max(block.header().operationCount(), (int) (valid.footprint() / WORK_BYTES));
             if (!block.id().equals(certificate.subject().block()) && isStepFull()) {
                 return Applied.NOTHING;
             }

@@ -26,9 +26,18 @@ public record GuardedApplication(Application application) implements Application
 
     @Override
     public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return executed(() -> application.execute(parent, context, transactions));
+    }
+
+    @Override
+    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return executed(() -> application.propose(parent, context, transactions));
+    }
+
+    private static Outcome executed(Supplier<Outcome> execution) {
         // consensus.md, Blocks and execution: an internal failure while executing a proposal makes it invalid
         try {
-            return application.execute(parent, context, transactions);
+            return execution.get();
         } catch (StorageException e) {
             throw e;
         } catch (RuntimeException e) {

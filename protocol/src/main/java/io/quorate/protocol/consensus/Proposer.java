@@ -124,7 +124,7 @@ final class Proposer {
                 epoch.set(),
                 epoch.leader(epoch.current()),
                 epoch.isLastAt(time));
-        Application.Outcome outcome = application.execute(state, context, chosen);
+        Application.Outcome outcome = application.propose(state, context, chosen);
         while (outcome instanceof Application.Outcome.Invalid invalid) {
             // An internal failure: transactions that the application refuses were not chosen.
             String reason = invalid.refusal().message();
@@ -137,9 +137,10 @@ final class Proposer {
             // One transaction that cannot be executed must neither stop the chain nor displace the others. So the
             // first half is tried, until it can be executed or only the culprit is left.
             chosen = List.copyOf(chosen.subList(0, chosen.size() / 2));
-            outcome = application.execute(state, context, chosen);
+            outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
+        chosen = chosen.subList(0, execution.receipts().size());
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
         budget.proposed(epoch.round(), now, choice.full());

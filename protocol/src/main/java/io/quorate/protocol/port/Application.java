@@ -32,6 +32,14 @@ public interface Application {
     Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions);
 
     /**
+     * Like {@link #execute}, for a leader. If the result would take too much memory, it is that of a block with only the
+     * first transactions, at least one. The number of receipts says how many.
+     */
+    default Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return execute(parent, context, transactions);
+    }
+
+    /**
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
      * the transaction has expired, expires too far in the future, or was executed already. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, or more than {@link

@@ -11,6 +11,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
@@ -362,7 +363,7 @@ class TransactionForwardingTest {
     @Test
     void aTransactionThatFailsToExecuteIsDroppedAndOthersAreKept() {
         Solo solo = new Solo(chain, leader);
-        solo.application = failingAt("execute");
+        solo.application = failingAt("propose");
         solo.start();
         Transaction good = transaction(solo, 1);
         Transaction late = transaction(solo, 2);
@@ -372,7 +373,7 @@ class TransactionForwardingTest {
         assertThat(proposed(solo).transactions()).containsExactly(good);
 
         Solo next = new Solo(chain, leader);
-        next.application = failingAt("execute");
+        next.application = failingAt("propose");
         next.start();
         next.step(new Input.Submitted(vouchedFor(poison, late)));
         assertThat(proposed(next).transactions()).isEmpty();
@@ -525,5 +526,25 @@ class TransactionForwardingTest {
                 .filter(Message.TransactionsMessage.class::isInstance)
                 .map(Message.TransactionsMessage.class::cast)
                 .toList();
+    }
+
+    @Test
+    void aLeaderProposesOnlyTheTransactionsThatTheApplicationHadRoomFor() {
+        Solo solo = new Solo(chain, leader);
+        solo.application = new LogApplication() {
+            @Override
+            public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+                return execute(parent, context, transactions.subList(0, 1));
+            }
+        };
+        solo.start();
+
+        solo.from(
+                follower,
+                new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1), transaction(solo, 2))));
+
+        Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
+        assertThat(block.transactions()).containsExactly(transaction(solo, 1));
+        assertThat(block.bodyMatchesHeader()).isTrue();
     }
 }

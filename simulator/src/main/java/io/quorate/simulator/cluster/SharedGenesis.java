@@ -40,6 +40,11 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return application.propose(parent, context, transactions);
+    }
+
+    @Override
     public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
         return application.execute(parent, context, transactions);
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,19 +15,22 @@ import java.util.function.Predicate;
  * @param validators the number of validators
  * @param known whether a transaction was received before; it does not count again
  */
-record StrangerPace(IntSupplier validators, Predicate<Transaction> known) {
+public record StrangerPace(IntSupplier validators, Predicate<Transaction> known) {
     /** Bytes per second: 11 GB a day. */
-    static final long RATE = 128 << 10;
+    public static final long RATE = 128 << 10;
 
     /** Maximum burst in bytes of all validators together, after a quiet time. */
-    static final long BURST = 2L << 20;
+    public static final long BURST = 2L << 20;
 
     /** Bytes added for each operation, for the time of its execution. */
     private static final long OPERATION_BYTES = 128;
 
+    /** Bytes added for each listed elector. It takes a few bytes of a transaction, but an entry of the state. */
+    private static final long ELECTOR_BYTES = 64;
+
     /**
-     * Maximum price of a task, in seconds of the rate. A transaction of the maximum size costs more than that if there
-     * are more than 13 validators; then the rate is higher.
+     * Maximum price of a task, in seconds of the rate. A transaction costs more than that if it lists thousands of
+     * electors, or has the maximum size and there are more than 13 validators; then the rate is higher.
      */
     static final int MAX_SECONDS = 10;
 
@@ -64,7 +68,10 @@ record StrangerPace(IntSupplier validators, Predicate<Transaction> known) {
         return Math.min((double) bytes, MAX_SECONDS * rate());
     }
 
-    private static long price(Transaction transaction) {
-        return transaction.size() + OPERATION_BYTES * transaction.operations().size();
+    /** The price of one transaction, in bytes. */
+    public static long price(Transaction transaction) {
+        return transaction.size()
+                + OPERATION_BYTES * transaction.operations().size()
+                + ELECTOR_BYTES * Ledger.electors(transaction);
     }
 }

@@ -6,10 +6,17 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Operation;
+import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.Weighting;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,13 +56,27 @@ class StrangerPaceTest {
     }
 
     private static Transaction transaction(long salt) {
+        return transaction(salt, new byte[1]);
+    }
+
+    private static Transaction transaction(long salt, byte[] operation) {
         Signer signer = SignatureSchemes.ed25519().signer(new byte[32]);
         Transaction.Draft draft = new Transaction.Draft(
                 new ChainId(Hash.of(new byte[32])),
                 signer.publicKey(),
                 new Transaction.Salt(1, salt),
                 new BlockTime(1),
-                List.of(new byte[1]));
+                List.of(operation));
         return draft.signed(Signature.of(new byte[64]));
+    }
+
+    @Test
+    void eachListedElectorCostsAsMuchAsItsEntryInTheState() {
+        Electorate thousand = new Electorate.Listed(
+                IntStream.range(0, 1_000).mapToObj(Integer::toString).toList());
+        Operation open = new Operation.OpenDecision(
+                "d", new DecisionRules(thousand, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()));
+
+        assertThat(pace.price(List.of(transaction(1, open.encode())))).isGreaterThan(64_000);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates all RPC methods, except those for subscriptions. */
@@ -28,6 +29,8 @@ public final class Methods {
         VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
         SignedCalls calls = new SignedCalls(node, keys, submitter, timeout, new CircuitBreaker(clocks.nanos()), rates);
         RevealGate gate = new RevealGate(node);
+        // There is an operator's token exactly if the chain has real keys and other callers need no token.
+        Optional<SubmissionPace> pace = config.access().operator().map(token -> new SubmissionPace(clocks.nanos()));
         Members names = new Members(node.names());
         return Stream.of(
                         new RegisterMethods(node, keys, calls),
@@ -35,7 +38,7 @@ public final class Methods {
                         new DecisionMethods(calls, keys.account(), node, gate),
                         new StateMethods(node),
                         new ValueMethods(node, keys.account(), calls),
-                        new TransactionMethods(node, submitter, timeout, gate),
+                        new TransactionMethods(node, submitter, timeout, gate, pace),
                         new ChainMethods(node),
                         new ArchiveMethods(node),
                         new ReceiptMethods(node, Math.max(1, config.calls().workers() - 1)),

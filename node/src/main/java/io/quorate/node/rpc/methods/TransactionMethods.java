@@ -11,6 +11,7 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.node.runtime.core.StrangerPace;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockId;
@@ -36,13 +37,20 @@ final class TransactionMethods {
 
     private final Duration timeout;
     private final RevealGate gate;
+    private final Optional<SubmissionPace> pace;
 
-    TransactionMethods(NodeService node, TransactionSubmitter submitter, Duration timeout, RevealGate gate) {
+    TransactionMethods(
+            NodeService node,
+            TransactionSubmitter submitter,
+            Duration timeout,
+            RevealGate gate,
+            Optional<SubmissionPace> pace) {
         this.node = node;
         this.submitter = submitter;
 
         this.timeout = timeout;
         this.gate = gate;
+        this.pace = pace;
     }
 
     private record Located(
@@ -121,6 +129,15 @@ final class TransactionMethods {
         }
         gate.check(signed);
         TransactionId id = signed.id();
+        if (pace.isPresent()
+                && call.caller().distrust().isPresent()
+                && !pace.get().admit(call.caller().from(), StrangerPace.price(signed))) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "callers from other machines submit more than a node without --rpc-token-file takes:"
+                                    + " send it again in some seconds")
+                    .asException();
+        }
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
         return batch.submit(signed)

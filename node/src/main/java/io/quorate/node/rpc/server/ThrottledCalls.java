@@ -5,13 +5,27 @@ import io.quorate.node.rpc.Workers;
 import io.quorate.node.transport.Origin;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 
 /** Runs calls on the workers. Calls of clients that have exceeded their {@link WorkBudget} are delayed. */
-record ThrottledCalls(Workers workers, WorkBudget budget) {
+final class ThrottledCalls {
+    /** A delayed call outlives its connection, so the limit on connections is no limit on them. */
+    private static final int MAX_DELAYED = 1_024;
+
+    private final Workers workers;
+    private final WorkBudget budget;
+    private final Semaphore localPlaces = new Semaphore(MAX_DELAYED);
+    private final Semaphore remotePlaces = new Semaphore(MAX_DELAYED);
+
+    ThrottledCalls(Workers workers, WorkBudget budget) {
+        this.workers = workers;
+        this.budget = budget;
+    }
+
     /**
      * Queues a call.
      *
-     * @param refuse runs instead of the call if the queue is full
+     * @param refuse runs instead of the call if the queue is full, or too many calls are delayed
      */
     void run(Origin from, Runnable call, Runnable refuse) {
         // Checked by the worker, not when queued: earlier calls of the client may have used up its budget meanwhile.
@@ -20,7 +34,7 @@ record ThrottledCalls(Workers workers, WorkBudget budget) {
                 () -> {
                     long wait = budget.waitNanos(from);
                     if (wait > 0) {
-                        retry(Duration.ofNanos(wait), () -> run(from, call, refuse), refuse);
+                        retry(Duration.ofNanos(wait), from, call, refuse);
                         return;
                     }
                     long before = budget.cpuNanos();
@@ -33,9 +47,17 @@ record ThrottledCalls(Workers workers, WorkBudget budget) {
                 refuse);
     }
 
-    private void retry(Duration wait, Runnable task, Runnable refuse) {
+    private void retry(Duration wait, Origin from, Runnable call, Runnable refuse) {
+        Semaphore places = from.equals(Origin.LOOPBACK) ? localPlaces : remotePlaces;
+        if (!places.tryAcquire()) {
+            refuse.run();
+            return;
+        }
         try {
-            var unused = workers.after(wait, task);
+            var unused = workers.after(wait, () -> {
+                places.release();
+                run(from, call, refuse);
+            });
         } catch (RejectedExecutionException e) {
             refuse.run(); // the server is closing
         }

@@ -1,0 +1,103 @@
+package io.quorate.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Operation;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.node.http.ByteBudget;
+import io.quorate.node.transport.Origin;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Transaction;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What callers from other machines can make a node hold and store. */
+class StrangersCallsTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void callsForAFinalTransactionDoNotQueueUpWithItsBlock() {
+        try (RpcHarness rpc = new RpcHarness(directory).withLedger();
+                Workers workers = new Workers(1, 1)) {
+            Transaction done = transaction(rpc, 0);
+            assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
+                    .isTrue();
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100);
+            CompletableFuture<Boolean> busy = new CompletableFuture<>();
+            workers.finish(busy::join);
+            Caller caller = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0));
+
+            for (String call :
+                    List.of(submit(done, 30_000), call("tx.wait", done.id().toString(), 30_000))) {
+                assertThat(calls.answer(call.getBytes(StandardCharsets.UTF_8), caller))
+                        .isCompleted();
+            }
+            busy.complete(true);
+        }
+    }
+
+    @Test
+    void callersWithoutATokenAddToTheChainNoFasterThanStrangers() {
+        RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
+        try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
+            assertThat(taken(rpc, 40, i -> "10.0.0." + i))
+                    .as("one network: half the burst")
+                    .isEqualTo(32);
+            assertThat(taken(rpc, 40, i -> "11." + i + ".0.1"))
+                    .as("all others: the rest")
+                    .isEqualTo(32);
+            assertThat(rpc.answer(submit(transaction(rpc, 0), 0)).has("result"))
+                    .as("this machine")
+                    .isTrue();
+
+            rpc.pass(Duration.ofSeconds(1));
+            assertThat(taken(rpc, 10, i -> "12." + i + ".0.1")).isEqualTo(4);
+        }
+    }
+
+    private static long taken(RpcHarness rpc, int count, IntFunction<String> address) {
+        return IntStream.range(0, count)
+                .mapToObj(address)
+                .map(from -> rpc.send(rpc.request("/")
+                        .header("X-Forwarded-For", from)
+                        .POST(BodyPublishers.ofString(submit(transaction(rpc, from.hashCode()), 0)))
+                        .build()))
+                .filter(answer -> RpcHarness.parse(answer.body()).has("result"))
+                .count();
+    }
+
+    private static String submit(Transaction transaction, int wait) {
+        return call("tx.submit", HexFormat.of().formatHex(transaction.bytes()), wait);
+    }
+
+    private static String call(String method, String what, int wait) {
+        return "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\",\"params\":[\"" + what + "\"," + wait
+                + "]}";
+    }
+
+    /** A transaction of a little more than 32 KiB. */
+    private static Transaction transaction(RpcHarness rpc, int salt) {
+        Signer signer = DevelopmentKeys.BOB.account().signer();
+        Operation put = new Operation.PutValue("k", Bytes.of(new byte[32 * 1024]), Optional.empty());
+        Transaction.Draft draft = new Transaction.Draft(
+                rpc.node.genesis().chain(),
+                signer.publicKey(),
+                new Transaction.Salt(0, salt),
+                new BlockTime(rpc.node.clock().millis() + 600_000),
+                List.of(put.encode()));
+        return draft.signed(signer.sign(draft.signingBytes()));
+    }
+}

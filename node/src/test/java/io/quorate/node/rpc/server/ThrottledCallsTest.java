@@ -1,0 +1,32 @@
+package io.quorate.node.rpc.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.rpc.Clocks;
+import io.quorate.node.rpc.WorkBudget;
+import io.quorate.node.rpc.Workers;
+import io.quorate.node.transport.Origin;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class ThrottledCallsTest {
+    @Test
+    void onlySoManyCallsWaitForTheDebtsOfTheirClients() {
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 60_000_000_000L));
+        Origin stranger = Origin.named("stranger");
+        budget.charge(stranger, 0, 1);
+        AtomicInteger refused = new AtomicInteger();
+        try (Workers workers = new Workers(1, 10_000)) {
+            ThrottledCalls calls = new ThrottledCalls(workers, budget);
+            for (int i = 0; i < 2_000; i++) {
+                calls.run(stranger, () -> {}, refused::incrementAndGet);
+            }
+            CompletableFuture<Integer> afterAll = new CompletableFuture<>();
+            workers.run(stranger, () -> afterAll.complete(refused.get()), () -> afterAll.cancel(false));
+
+            assertThat(afterAll.join()).isEqualTo(2_000 - 1_024);
+        }
+    }
+}

@@ -257,7 +257,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private void malformed(ChannelHandlerContext ctx, String reason) {
         PeerId peer = remote;
-        if (peer != null) {
+        // After a refusal, frames may still come that the peer sent while it believed itself accepted.
+        if (peer != null && !ended) {
             environment.penalties().penalize(peer, PeerFault.MALFORMED, reason);
         }
         fail(ctx, reason);

@@ -11,6 +11,7 @@ import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.Priority;
 import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
@@ -403,6 +404,29 @@ class HostilePeerTest {
         @Override
         public int maxBytes(MessageKind kind) {
             return real.maxBytes(kind);
+        }
+    }
+
+    /** An honest peer does this if two nodes dial each other, or if a stranger takes the last slot meanwhile. */
+    @Test
+    void framesThatAPeerSentBeforeItLearnedOfItsRefusalAreNoFault() throws IOException {
+        try (TestPeer full =
+                TestPeer.start(71, config -> config.withReserved(List.of(TestPeer.addressOf(73, 1)), true))) {
+            byte[] hello = Hello.of(TestPeer.identity(72), 1, 1, "raw", "raw").encode();
+            ByteBuffer frames = ByteBuffer.allocate(3 * Frame.HEADER_BYTES + hello.length);
+            frames.putInt(1 + hello.length).put((byte) FrameKind.HELLO.code()).put(hello);
+            frames.putInt(1).put((byte) FrameKind.ACCEPT.code());
+            frames.putInt(1).put((byte) FrameKind.PING.code());
+
+            for (int i = 0; i < 4; i++) {
+                try (RawPeer late = new RawPeer(72, full.socket())) {
+                    assertThat(late.read()).as("it is not banned").isEqualTo(FrameKind.HELLO);
+                    late.send(frames.array());
+                    late.readToTheEnd();
+                }
+            }
+
+            assertThat(full.network().bans()).isEmpty();
         }
     }
 }

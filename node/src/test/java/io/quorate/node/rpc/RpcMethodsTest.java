@@ -239,10 +239,8 @@ class RpcMethodsTest {
         JsonNode done = rpc.result("tx.submit", "['" + hex(transaction) + "', 10000]");
         assertThat(done.at("/receipt/ok").booleanValue()).isTrue();
         assertThat(done).isEqualTo(rpc.result("tx.get", "['" + id + "']"));
-        assertThat(rpc.error("tx.submit", "['" + hex(transaction) + "', 10000]")
-                        .at("/data/code")
-                        .textValue())
-                .isEqualTo("ALREADY_KNOWN");
+        assertThat(rpc.result("tx.submit", "['" + hex(transaction) + "', 10000]"))
+                .isEqualTo(done);
     }
 
     @Test

@@ -129,6 +129,10 @@ final class TransactionMethods {
         }
         gate.check(signed);
         TransactionId id = signed.id();
+        if (waitMillis > 0 && node.blocks().locate(id).isPresent()) {
+            // The block is read on this thread, whose time the caller is charged for.
+            return finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis));
+        }
         if (pace.isPresent()
                 && call.caller().distrust().isPresent()
                 && !pace.get().admit(call.caller().from(), StrangerPace.price(signed))) {

@@ -202,7 +202,7 @@ record RestartCommand(Terminal terminal) {
 
     private void show(String change, Genesis.Member member) {
         terminal.printf(
-                "%-11s %-12s stake %-8s %s",
-                change, member.name(), member.stake(), member.consensusKey().brief());
+                "%-11s %-12s stake %-8s key %s account %s",
+                change, member.name(), member.stake(), member.consensusKey().address(), member.accountKey());
     }
 }

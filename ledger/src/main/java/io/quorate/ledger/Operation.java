@@ -120,8 +120,7 @@ public sealed interface Operation {
                         "the id of a grant has " + Grant.ID_BYTES + " bytes, not " + id.length());
             }
             if (account.length() != Texts.ACCOUNT_BYTES && account.length() != PublicKey.ADDRESS_BYTES) {
-                // Receipts hold this text, so it does not change to mention addresses.
-                throw new IllegalArgumentException("an account's key has " + Texts.ACCOUNT_BYTES + " bytes");
+                throw new IllegalArgumentException(Texts.NO_ACCOUNT);
             }
             if (amount.units() < 1) {
                 throw new IllegalArgumentException("a grant is of at least 1");

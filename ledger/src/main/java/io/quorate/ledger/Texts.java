@@ -9,6 +9,9 @@ final class Texts {
     /** Length of an account's key, in bytes. */
     static final int ACCOUNT_BYTES = 32;
 
+    /** Receipts hold this text, so it does not change to mention addresses. */
+    static final String NO_ACCOUNT = "an account's key has " + ACCOUNT_BYTES + " bytes";
+
     private Texts() {}
 
     // ledger.md, Transactions: an instance id is 1-64 of [A-Za-z0-9._-]

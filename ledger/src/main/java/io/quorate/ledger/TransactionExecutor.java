@@ -32,7 +32,7 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
         List<Operation> operations = new ArrayList<>(transaction.operations().size());
         for (byte[] bytes : transaction.operations()) {
             try {
-                operations.add(Operation.decode(bytes));
+                operations.add(decode(bytes));
             } catch (IllegalArgumentException e) {
                 return malformed(transaction, operations.size(), String.valueOf(e.getMessage()));
             }
@@ -45,6 +45,17 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
             }
         }
         return apply(transaction, operations);
+    }
+
+    /** An address of a scheme that the chain lacks is as malformed as it was before there were addresses. */
+    private Operation decode(byte[] bytes) {
+        Operation operation = Operation.decode(bytes);
+        if (operation instanceof GrantStake grant
+                && grant.account().length() != Texts.ACCOUNT_BYTES
+                && !grant.account().isHashedAddressIn(rules.votes())) {
+            throw new IllegalArgumentException(Texts.NO_ACCOUNT);
+        }
+        return operation;
     }
 
     private static Receipt malformed(Transaction transaction, int operation, String message) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
  * The keys that a running node uses.
@@ -85,6 +86,14 @@ public record NodeKeys(
                     "the account key is of scheme " + account.scheme().id() + ", which chain "
                             + config.genesis().name() + " does not accept: make one of "
                             + votes.newest().id());
+        }
+        if (config.identity().validator()
+                && account.scheme() == SignatureSchemes.ed25519()
+                && votes.newest() != account.scheme()) {
+            LoggerFactory.getLogger("quorate.node")
+                    .warn(
+                            "the account key is Ed25519, so a quantum computer could replace this validator: hold stake with an account of {}",
+                            votes.newest().id());
         }
         return new NodeKeys(node, validator, account, keystore, passphrase);
     }

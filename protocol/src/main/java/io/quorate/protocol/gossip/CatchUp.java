@@ -363,19 +363,20 @@ public final class CatchUp {
     public long serve(PeerId peer, Message.RangeRequest asked) {
         int bytes = 0;
         long cost = 0;
+        int certificates = 0;
         Height height = asked.from();
         for (int i = 0; i < Math.min(asked.count(), RANGE) && bytes < Message.RangeRequest.MAX_BYTES; i++) {
             Optional<Block> block = store.block(height);
-            if (block.isEmpty()) {
+            if (block.isEmpty() || certificates >= CERTIFICATES_BYTES) {
                 break;
             }
             Optional<Certificate> finalization = store.finalization(height);
             network.send(peer, new Message.BlockResponse(block.get(), finalization));
             bytes += block.get().header().bodySize();
-            cost += BLOCK_COST_BYTES
-                    + finalization.map(Certificate::signatureBytes).orElse(0);
+            cost += BLOCK_COST_BYTES;
+            certificates += finalization.map(Certificate::signatureBytes).orElse(0);
             height = height.next();
         }
-        return cost + bytes;
+        return cost + certificates + bytes;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.protocol.replica;
 
-import java.util.function.Predicate;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.consensus.ConsensusConfig;
@@ -47,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -96,9 +96,10 @@ public final class Replica implements Ingress.Knowledge {
         this.halt = new Halt(config.haltHeight());
         Duration delta = consensusConfig.delta();
         this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta.dividedBy(4));
-this.fetcher = new Fetcher(peers, new IsValidator(this), outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
-this.statusGossip = new StatusGossip(peers);
-this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
+        this.fetcher = new Fetcher(
+                peers, new IsValidator(this), outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
+        this.statusGossip = new StatusGossip(peers);
+        this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
         this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
@@ -591,9 +592,13 @@ this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
     }
 
     private record IsValidator(Replica replica) implements Predicate<PeerId> {
-@Override public boolean test(PeerId peer) { return replica.peers.validator(peer, replica.set()).isPresent(); } }
+        @Override
+        public boolean test(PeerId peer) {
+            return replica.peers.validator(peer, replica.set()).isPresent();
+        }
+    }
 
-private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
+    private record VoteCheck(Replica replica, Vote vote) implements Supplier<Verdict<Vote>> {
         @Override
         public Verdict<Vote> get() {
             return replica.verifier.vote(vote, replica.epochSets());

@@ -277,6 +277,14 @@ class ChangeTest {
     }
 
     @Test
+    void aGrantToTheAddressOfASchemeThatTheChainLacksIsMalformed() {
+        GrantStake grant = new GrantStake(
+                Bytes.of(new byte[16]), PublicKey.of(new byte[1_952]).address(), new VotingPower(1));
+
+        assertThat(StakingChain.of(10).fail("a", grant)).isEqualTo("MALFORMED_OPERATION");
+    }
+
+    @Test
     void aGrantIdOfAWrongLengthIsRefused() {
         org.assertj.core.api.Assertions.assertThatIllegalArgumentException()
                 .isThrownBy(

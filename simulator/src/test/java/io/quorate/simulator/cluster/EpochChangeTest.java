@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
@@ -68,6 +69,11 @@ class EpochChangeTest {
                             done.events(),
                             set(context.epoch().next()))
                     : outcome;
+        }
+
+        @Override
+        public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+            return execute(parent, context, transactions);
         }
 
         /** Each member has a power of 1 + its number. */
@@ -165,7 +171,16 @@ class EpochChangeTest {
                 .filter(vote -> vote.kind() == VoteKind.FINALIZE)
                 .map(Subject::round)
                 .filter(round -> round.epoch().number() <= 2)
+                .filter(round -> !round.isAfter(lastRound(cluster, round.epoch())))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The round that ended an epoch. Only nodes that learn this late vote in a further one. */
+    private static Round lastRound(Cluster cluster, Epoch epoch) {
+        BlockStore store = cluster.node(0).store();
+        return store.finalization(store.epoch(epoch.next()).orElseThrow().height())
+                .orElseThrow()
+                .round();
     }
 
     @ParameterizedTest

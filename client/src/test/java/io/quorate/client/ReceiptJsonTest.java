@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each receipt has exactly one JSON form, and a receipt with a flipped bit is refused. */
@@ -126,6 +127,7 @@ class ReceiptJsonTest {
 
     /** Covers the remaining parts of receipts: transaction results and failures, several steps, and a checkpoint. */
     @Test
+    @Tag("search")
     void everyFlippedBitOfOtherReceiptsIsRefused() {
         // Sets of one validator keep the receipts short.
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
@@ -150,6 +152,7 @@ class ReceiptJsonTest {
     }
 
     @Test
+    @Tag("search")
     void everyFlippedBitOfAProofOfAbsenceIsRefused() {
         assertEveryFlipIsRefused(ReceiptJson.write(unexecuted), ReceiptJsonTest::verify);
         byte[] bytes = StoredForms.encode(unexecuted);

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class CharactersTest {
 
     @ParameterizedTest
     @EnumSource(CharacterKind.class)
+    @Tag("search")
     void twoByzantineOfSevenAreTolerated(CharacterKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();
     }

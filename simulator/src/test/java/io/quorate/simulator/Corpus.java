@@ -22,6 +22,11 @@ public final class Corpus {
 
     private Corpus() {}
 
+    /** Whether this build runs a seed or a case: each fourth one, or all with {@code -Dcorpus=all}. */
+    public static boolean isChosen(long number) {
+        return number % 4 == 0 || "all".equals(System.getProperty("corpus"));
+    }
+
     /** The small scenarios, as offsets from {@link RandomMix#SMALL}. */
     public static LongStream small() {
         return LongStream.concat(LongStream.range(0, SMALL_RANGE), LongStream.of(EXTRA));

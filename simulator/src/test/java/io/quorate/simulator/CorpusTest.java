@@ -8,6 +8,7 @@ import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * these seeds and a quarter of the others; {@code -Dcorpus=all} runs all.
  */
 class CorpusTest {
-    private static final boolean ALL = "all".equals(System.getProperty("corpus"));
+
     private static final long VIEWS = 60;
     private static final int RANGE = 60;
     private static final long ADDED_FAULTS = 500_000;
@@ -76,16 +77,17 @@ class CorpusTest {
     void everyInvariantHoldsForSmallScenarios() {
         List<String> failures = new ArrayList<>();
         Corpus.small()
-                .filter(CorpusTest::isChosen)
+                .filter(Corpus::isChosen)
                 .map(Corpus::seed)
                 .forEach(seed -> run(seed, Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();
     }
 
     @Test
+    @Tag("search")
     void everyInvariantHoldsForLargerScenarios() {
         List<String> failures = new ArrayList<>();
-        LongStream.range(0, RANGE).filter(CorpusTest::isChosen).forEach(seed -> run(seed, VIEWS, failures));
+        LongStream.range(0, RANGE).filter(Corpus::isChosen).forEach(seed -> run(seed, VIEWS, failures));
         assertThat(failures).isEmpty();
     }
 
@@ -109,7 +111,7 @@ class CorpusTest {
         List<String> failures = new ArrayList<>();
         LongStream.of(ADDED_FAULTS, KILLED_AGAIN)
                 .flatMap(first ->
-                        LongStream.range(first, first + ADDED_FAULTS_RANGE).filter(CorpusTest::isChosen))
+                        LongStream.range(first, first + ADDED_FAULTS_RANGE).filter(Corpus::isChosen))
                 .forEach(seed -> {
                     run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures);
                     run(seed, VIEWS, failures);
@@ -121,7 +123,7 @@ class CorpusTest {
     void everyInvariantHoldsForNodesThatHandleManyMessagesInOneStep() {
         List<String> failures = new ArrayList<>();
         LongStream.range(BUSY, BUSY + BUSY_RANGE)
-                .filter(CorpusTest::isChosen)
+                .filter(Corpus::isChosen)
                 .forEach(seed -> run(seed, SOAK_VIEWS, failures));
         assertThat(failures).isEmpty();
     }
@@ -130,7 +132,7 @@ class CorpusTest {
     void everyInvariantHoldsForValidatorsThatSplitTheirVotes() {
         List<String> failures = new ArrayList<>();
         LongStream.range(SPLIT, SPLIT + SPLIT_RANGE)
-                .filter(CorpusTest::isChosen)
+                .filter(Corpus::isChosen)
                 .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();
     }
@@ -139,13 +141,9 @@ class CorpusTest {
     void everyInvariantHoldsForLostAndOutdatedDisks() {
         List<String> failures = new ArrayList<>();
         LongStream.range(LOST_DISKS, LOST_DISKS + LOST_DISKS_RANGE)
-                .filter(CorpusTest::isChosen)
+                .filter(Corpus::isChosen)
                 .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();
-    }
-
-    private static boolean isChosen(long seed) {
-        return ALL || seed % 4 == 0;
     }
 
     private static void run(long seed, long views, List<String> failures) {

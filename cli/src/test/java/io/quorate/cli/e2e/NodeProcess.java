@@ -2,6 +2,7 @@ package io.quorate.cli.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs a {@code quorate} command line as a child process, which ends when this process ends. */
 final class NodeProcess implements AutoCloseable {
@@ -53,6 +55,10 @@ final class NodeProcess implements AutoCloseable {
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(SHORT_RUN);
         command.add("-Xms64m");
+        // On the class path, Java would check the signature of this large jar at each start.
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> entry.contains("bcprov"))
+                .forEach(jar -> command.add("-Xbootclasspath/a:" + jar));
         // So that nodes write checkpoints of their state all the time: under load, each second or more often.
         command.add("-Dquorate.stateBufferKiB=64");
         // So that the temporary files of a killed node are deleted with the test's directory.

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class TamperedKeyFileTest {
     }
 
     @Test
+    @Tag("search")
     void anyFlippedBitOfAPlainFileIsRefusedOrHarmless() throws IOException {
         keystore.store("key", KEY, Optional.empty());
         assertEveryFlipIsRefusedOrHarmless(Optional.empty());

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -59,7 +59,7 @@ class ScheduledMaintenanceTest {
                 directory, false, Optional.empty(), Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS);
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
+                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
                 Maintenance maintenance =
                         new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable::get, settings)) {
             fill(store);
@@ -93,7 +93,7 @@ class ScheduledMaintenanceTest {
         try (LogCapture log = new LogCapture("quorate.storage");
                 BasePath base = BasePath.open(directory);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
+                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
                 Maintenance maintenance =
                         new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable, settings)) {
             for (int call = 0; call <= Maintenance.PAUSE; call++) {

@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Each planted bug is caught by a seed of the fixed corpus, and breaks the expected invariant there. {@code
  * -Dplanted.only=RELAY_OFF,FETCH_OFF} selects bugs. {@code -Dplanted.all=true} searches {@code -Dplanted.seeds=300}
- * small seeds for the first one that reveals each bug, and prints the broken invariant.
+ * small seeds for the first one that reveals each bug, and prints the broken invariant. Each build plants a
+ * quarter of the bugs, and {@code -Dcorpus=all} all.
  */
 class PlantedBugsTest {
     private static final int SEEDS = Integer.getInteger("planted.seeds", 300);
@@ -106,7 +107,9 @@ class PlantedBugsTest {
         Map<PlantedBug, Catch> caught = new EnumMap<>(PlantedBug.class);
         List<PlantedBug> planted = Stream.of(PlantedBug.values())
                 .filter(bug -> !DESIGNED.contains(bug))
-                .filter(bug -> ONLY.isEmpty() || List.of(ONLY.split(",")).contains(bug.name()))
+                .filter(bug -> ONLY.isEmpty()
+                        ? ALL || Corpus.isChosen(bug.ordinal())
+                        : List.of(ONLY.split(",")).contains(bug.name()))
                 .toList();
         for (PlantedBug bug : planted) {
             Optional<Catch> found = hunt(bug);

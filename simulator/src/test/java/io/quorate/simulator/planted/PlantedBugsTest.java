@@ -108,7 +108,7 @@ class PlantedBugsTest {
         List<PlantedBug> planted = Stream.of(PlantedBug.values())
                 .filter(bug -> !DESIGNED.contains(bug))
                 .filter(bug -> ONLY.isEmpty()
-                        ? ALL || Corpus.isChosen(bug.ordinal())
+                        ? ALL || Corpus.isChosen(bug.name().hashCode())
                         : List.of(ONLY.split(",")).contains(bug.name()))
                 .toList();
         for (PlantedBug bug : planted) {

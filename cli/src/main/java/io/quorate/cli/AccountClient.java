@@ -9,7 +9,9 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
 import io.quorate.ledger.decisions.Decision;
@@ -145,10 +147,21 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
                 receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
             }
             if (receipt instanceof Receipt.Failed failed) {
-                throw OperatorException.failure(failed.code() + ": " + failed.message());
+                throw OperatorException.failure(failed.code() + ": " + failed.message()
+                        + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
             return new Done(transaction.id(), height, (Receipt.Ok) receipt);
         });
+    }
+
+    /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */
+    static String advice(String code, PublicKey sender, List<Operation> operations) {
+        boolean needsGrant = code.equals(FailureCode.NOT_A_VALIDATOR.name())
+                && operations.stream().allMatch(Operation.Join.class::isInstance);
+        return needsGrant
+                ? "; join once a quorum of the validators has signed its grant. See who has: quorate validator grant"
+                        + " --account " + sender.address().toHex() + " --stake N"
+                : "";
     }
 
     /** @throws OperatorException if the receipt is refused */

@@ -3,7 +3,8 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.SigningState;
+import io.quorate.node.observe.KeyCheck;
+import io.quorate.node.observe.NodeSigning;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,15 +27,15 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     /** Whether new blocks become final, and this node takes part as it should. */
     boolean finalizes() {
-        return health.path("finalizing").asBoolean() && signing() != SigningState.SILENCED;
+        return health.path("finalizing").asBoolean() && !signing().isFault();
     }
 
-    private SigningState signing() {
+    private NodeSigning signing() {
         String state = text(health, "signing");
-        return Arrays.stream(SigningState.values())
+        return Arrays.stream(NodeSigning.values())
                 .filter(one -> one.name().equals(state))
                 .findFirst()
-                .orElse(SigningState.SIGNING);
+                .orElse(NodeSigning.SIGNING);
     }
 
     private boolean catchesUp() {
@@ -42,7 +43,13 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     String advice() {
-        if (signing() == SigningState.SILENCED) {
+        if (signing() == NodeSigning.STOPPED) {
+            return "ask a running node (--rpc) whether blocks become final";
+        }
+        if (signing() == NodeSigning.WRONG_KEY) {
+            return KeyCheck.ADVICE;
+        }
+        if (signing() == NodeSigning.SILENCED) {
             return "find the other node with this validator's key and stop it for good; then stop this one, run 'quorate key"
                     + " protection resume', and start it again; without that it signs again in the next epoch";
         }
@@ -52,7 +59,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
         List<String> steps = new ArrayList<>();
         String missing = names(health.path("notConnected"));
         if (finalizes() && !missing.isEmpty()) {
-            steps.add("start " + missing + " again, before one more fails");
+            steps.add(
+                    "start " + missing
+                            + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc)");
         } else if (!finalizes()) {
             steps.add(cure(missing));
         }
@@ -92,9 +101,17 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     List<String> lines() {
+        if (signing() == NodeSigning.STOPPED) {
+            return List.of(
+                    "This node is stopped at height " + text(health, "finalizedHeight")
+                            + ", and its data are only read.",
+                    "to do       " + advice());
+        }
         List<String> lines = new ArrayList<>();
-        if (signing() == SigningState.SILENCED) {
+        if (signing() == NodeSigning.SILENCED) {
             lines.add("This validator does not vote: another node runs with its key.");
+        } else if (signing() == NodeSigning.WRONG_KEY) {
+            lines.add("This validator " + signing().text() + ".");
         } else if (finalizes()) {
             lines.add("Blocks become final: the newest is " + text(health, "finalizedHeight") + ", " + seconds()
                     + " s old.");
@@ -108,7 +125,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         lines.add("power       " + text(health, "connectedPower") + " of "
                 + text(health, "totalPower") + " is connected, a quorum is "
                 + text(health, "quorumPower"));
-        if (signing() != SigningState.SIGNING && signing() != SigningState.SILENCED) {
+        if (signing() != NodeSigning.SIGNING && !signing().isFault()) {
             lines.add("this node   " + signing().text());
         }
         String missing = names(health.path("notConnected"));

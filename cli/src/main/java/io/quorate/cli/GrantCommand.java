@@ -137,7 +137,7 @@ final class GrantCommand implements Callable<Integer> {
     private void show(JsonNode state) {
         if (state.path("executed").asBoolean()) {
             terminal.show("granted: account " + account + " has this stake, and may join:"
-                    + " quorate validator join --name NAME --base-path DIR");
+                    + " quorate validator join --name NAME --base-path DIR --passphrase-file FILE");
             return;
         }
         terminal.show("a grant of " + stake + " to account " + account + " waits: power " + text(state, "power")
@@ -146,7 +146,8 @@ final class GrantCommand implements Callable<Integer> {
         terminal.show("missing:  " + names(state.path("missing")));
         terminal.show("The operators of the missing ones sign with the same command, until a quorum has:");
         terminal.show("  quorate validator grant --account " + account + " --stake " + stake
-                + (reference.isEmpty() ? "" : " --reference '" + reference + "'") + " --base-path DIR");
+                + (reference.isEmpty() ? "" : " --reference '" + reference + "'")
+                + " --base-path DIR --passphrase-file FILE");
     }
 
     private static String names(JsonNode voters) {

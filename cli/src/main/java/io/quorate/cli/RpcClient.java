@@ -81,7 +81,8 @@ record RpcClient(RpcConnection connection) {
         } catch (RpcErrorException e) {
             // Starts with the ledger's own code if there is one, because the documentation lists those.
             String code = e.data("code").map(word -> word + ": ").orElse("");
-            throw OperatorException.failure(what + ": " + code + e.getMessage(), e);
+            String line = code + e.getMessage();
+            throw OperatorException.failure(line.startsWith(what + " ") ? line : what + ": " + line, e);
         } catch (IOException e) {
             throw unreachable(e);
         }

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.SigningState;
+import io.quorate.node.observe.NodeSigning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ record StatusText(String url, JsonNode all) {
         JsonNode state = all.path("consensus");
         JsonNode summary = all.path("summary");
         List<String> lines = new ArrayList<>();
-        lines.add("node        " + self(state) + signing() + " at " + url);
+        lines.add("node        " + self(state, all.path("health")) + signing() + " at " + url);
         lines.add("chain       " + text(summary, "chain") + ", id " + shortened(text(summary, "chainId")));
         lines.add("height      " + text(state, "finalizedHeight") + " final"
                 + (state.hasNonNull("syncTarget") ? ", catching up to " + text(state, "syncTarget") : ""));
@@ -41,15 +41,29 @@ record StatusText(String url, JsonNode all) {
     }
 
     /** What a node is in the validator set: a validator has an index, and may have no name. */
-    static String self(JsonNode state) {
-        return state.has("self") ? member(state.path("self")) : "follows only";
+    static String self(JsonNode state, JsonNode health) {
+        return switch (signing(health)) {
+            case STOPPED -> "a stopped node";
+            case WRONG_KEY -> "a validator without its key (see quorate diagnose)";
+            default -> state.has("self") ? member(state.path("self")) : "follows only";
+        };
+    }
+
+    private static NodeSigning signing(JsonNode health) {
+        return NodeSigning.valueOf(health.path("signing").asText(NodeSigning.NO_VALIDATOR.name()));
     }
 
     private String signing() {
-        String signing = all.path("health").path("signing").asText(SigningState.NO_VALIDATOR.name());
-        return signing.equals(SigningState.NO_VALIDATOR.name())
-                ? ""
-                : ", which " + SigningState.valueOf(signing).text() + ",";
+        NodeSigning signing = signing(all.path("health"));
+        return switch (signing) {
+            case NO_VALIDATOR, WRONG_KEY, STOPPED -> "";
+            default -> ", which " + signing.text() + ",";
+        };
+    }
+
+    /** Whether a peer's connection is most likely broken, though it is not closed yet. */
+    static boolean isSilent(JsonNode peer) {
+        return peer.path("silentMillis").asLong() >= SILENT_MILLIS;
     }
 
     private void addValidators(List<String> lines) {
@@ -92,9 +106,7 @@ record StatusText(String url, JsonNode all) {
                 text(peer, "direction"),
                 text(peer, "finalizedHeight"),
                 text(peer, "address"),
-                peer.path("silentMillis").asLong() < SILENT_MILLIS
-                        ? ""
-                        : ", last heard " + seconds(peer.path("silentMillis")) + " ago")));
+                !isSilent(peer) ? "" : ", last heard " + seconds(peer.path("silentMillis")) + " ago")));
     }
 
     private static String seconds(JsonNode millis) {

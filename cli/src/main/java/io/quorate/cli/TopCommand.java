@@ -40,13 +40,14 @@ final class TopCommand implements Callable<Integer> {
      *
      * @param nanos when, by this process's clock
      */
-    record Reading(long nanos, JsonNode state, JsonNode validators, JsonNode peers) {
+    record Reading(long nanos, JsonNode state, JsonNode validators, JsonNode peers, JsonNode health) {
         static Reading of(RpcClient client) throws RpcErrorException, IOException, InterruptedException {
             return new Reading(
                     System.nanoTime(),
                     client.tryCall("consensus.state", CliJson.object()),
                     client.tryCall("consensus.validators", CliJson.object()),
-                    client.tryCall("net.peers", CliJson.object()));
+                    client.tryCall("net.peers", CliJson.object()),
+                    client.tryCall("consensus.health", CliJson.object()));
         }
 
         private long height() {
@@ -96,7 +97,7 @@ final class TopCommand implements Callable<Integer> {
     static List<String> lines(String url, Reading now, Optional<Reading> before) {
         List<String> lines = new ArrayList<>();
         JsonNode state = now.state();
-        lines.add(StatusText.self(state) + " at " + url);
+        lines.add(StatusText.self(state, now.health()) + " at " + url);
         lines.add("height " + now.height() + before.map(last -> rate(last, now)).orElse("")
                 + (state.hasNonNull("syncTarget") ? ", catching up to " + text(state, "syncTarget") : "")
                 + ", " + text(state, "pendingTransactions") + " transactions wait");
@@ -120,7 +121,9 @@ final class TopCommand implements Callable<Integer> {
                     heard(validator.path("lastVote")),
                     isSelf
                             ? "itself"
-                            : peer.map(found -> text(found, "direction")).orElse("no"),
+                            : peer.filter(found -> !StatusText.isSilent(found))
+                                    .map(found -> text(found, "direction"))
+                                    .orElse("no"),
                     isSelf
                             ? "" + now.height()
                             : peer.map(found -> text(found, "finalizedHeight")).orElse(""),
@@ -144,11 +147,11 @@ final class TopCommand implements Callable<Integer> {
         return vote.hasNonNull("agoMillis")
                 ? String.format(
                         Locale.ROOT, "%.1f s ago", vote.path("agoMillis").asLong() / 1e3)
-                : "none";
+                : "none in epoch";
     }
 
     private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %7s %12s %-9s %9s %9s %9s", (Object[]) parts)
+        return String.format(Locale.ROOT, "%-16s %7s %13s %-9s %9s %9s %9s", (Object[]) parts)
                 .stripTrailing();
     }
 }

@@ -48,10 +48,33 @@ class DiagnosisTest {
     }
 
     @Test
+    void aStoppedNodeSaysNothingAboutTheChain() {
+        health.put("healthy", false).put("finalizing", false).put("signing", "STOPPED");
+        lose("bob", 0);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node is stopped at height 812, and its data are only read.",
+                        "to do       ask a running node (--rpc) whether blocks become final");
+    }
+
+    @Test
+    void aValidatorWithoutItsKeyIsNotToldToStartItself() {
+        health.put("healthy", false).put("signing", "WRONG_KEY");
+        lose("bob", 200);
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines().get(0)).contains("lacks the key");
+        assertThat(diagnosis().advice()).contains("A key is lost").doesNotContain("start bob");
+    }
+
+    @Test
     void aMissingValidatorIsReportedBeforeTheQuorumIsLost() {
         lose("bob", 200);
 
-        assertThat(diagnosis().advice()).isEqualTo("start bob again, before one more fails");
+        assertThat(diagnosis().advice())
+                .isEqualTo(
+                        "start bob again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc)");
     }
 
     @Test

@@ -63,4 +63,13 @@ class StatusTextTest {
 
         assertThat(lines()).endsWith("  bob        inbound  height 7        10.0.0.2:30333, last heard 14 s ago");
     }
+
+    @Test
+    void aStoppedNodeAndAValidatorWithoutItsKeyAreNoFollowers() {
+        health.put("signing", "STOPPED");
+        assertThat(lines().get(0)).isEqualTo("node        a stopped node at http://localhost:9944");
+
+        health.put("signing", "WRONG_KEY");
+        assertThat(lines().get(0)).contains("a validator without its key");
+    }
 }

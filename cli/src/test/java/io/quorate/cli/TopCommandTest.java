@@ -18,6 +18,7 @@ class TopCommandTest {
     private static final String PEERS = """
             {"peers": [
               {"id": "1", "validatorKey": "bb", "direction": "inbound", "finalizedHeight": 9, "bytesIn": 999, "bytesOut": 1500},
+              {"id": "3", "validatorKey": "cc", "direction": "outbound", "silentMillis": 15000, "finalizedHeight": 8, "bytesIn": 1, "bytesOut": 1},
               {"id": "2", "direction": "outbound", "finalizedHeight": 3, "bytesIn": 1, "bytesOut": 1}]}""";
 
     private static JsonNode parse(String json) throws IOException {
@@ -28,7 +29,8 @@ class TopCommandTest {
         JsonNode state = parse("""
                 {"self": {"index": 0, "name": "alice"}, "finalizedHeight": %d, "epoch": 2, "view": 7,
                  "leader": {"index": 1, "name": "bob"}, "waitingFor": "the proposal", "pendingTransactions": 4}""".formatted(height));
-        return new TopCommand.Reading(TimeUnit.SECONDS.toNanos(seconds), state, parse(VALIDATORS), parse(PEERS));
+        return new TopCommand.Reading(
+                TimeUnit.SECONDS.toNanos(seconds), state, parse(VALIDATORS), parse(PEERS), parse("{}"));
     }
 
     @Test
@@ -40,10 +42,10 @@ class TopCommandTest {
                         "height 30, 5.0 blocks/s, 4 transactions wait",
                         "epoch 2, view 7, led by bob, waits for the proposal",
                         "",
-                        "validator          power    last vote connected    height  received      sent",
-                        "alice                  1    0.1 s ago itself           30",
-                        "bob                    1   45.0 s ago inbound           9     999 B    1.5 kB",
-                        "charlie                1         none no",
+                        "validator          power     last vote connected    height  received      sent",
+                        "alice                  1     0.1 s ago itself           30",
+                        "bob                    1    45.0 s ago inbound           9     999 B    1.5 kB",
+                        "charlie                1 none in epoch no                8       1 B       1 B",
                         "and 1 other peers: see quorate peers");
     }
 

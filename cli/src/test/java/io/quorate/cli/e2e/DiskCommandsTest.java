@@ -44,7 +44,8 @@ class DiskCommandsTest {
                 directory, "inspect", words("inspect --chain dev --base-path DIR/new --rpc-port " + port))) {
             Await.until("the server", inspect::toString, () -> inspect.out().contains("serving"));
 
-            assertThat(out("top --rpc http://127.0.0.1:" + port)).contains("height 1,");
+            assertThat(out("top --rpc http://127.0.0.1:" + port))
+                    .contains("a stopped node", "height 1,", "waits for nothing");
         }
     }
 }

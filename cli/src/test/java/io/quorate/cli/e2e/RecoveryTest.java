@@ -110,6 +110,10 @@ class RecoveryTest {
         four.shell("rm data/keystore/validator.json data/keystore/node.json");
         four.follow(Step.NEW_KEY);
         awaitBlocks(four);
+        Await.until(
+                "the wrong key to be noticed",
+                all::toString,
+                () -> four.run(diagnose).out().contains("A key is lost"));
         four.follow(Step.LEAVE);
         awaitValidators(3);
         four.follow(Step.JOIN);

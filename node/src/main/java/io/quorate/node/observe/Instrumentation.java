@@ -8,7 +8,7 @@ import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
-import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,7 +129,7 @@ public final class Instrumentation implements AutoCloseable {
         };
     }
 
-    /** Reports for how long the validators of a set have been silent. Call from one thread only. */
+    /** Reports which validators of a set vote, and for how long the others have not. Call from one thread only. */
     public void report(ValidatorSet set, VotingActivity activity) {
         Map<String, Duration> silence = new TreeMap<>();
         set.validators()
@@ -137,6 +137,14 @@ public final class Instrumentation implements AutoCloseable {
                         names.of(validator.key()),
                         activity.silence(validator.key()).orElse(Duration.ZERO)));
         metrics.silence(silence);
+        List<Validator> active = set.validators().stream()
+                .filter(validator -> activity.isActive(validator.key()))
+                .toList();
+        metrics.activeParticipants(
+                active.size(),
+                active.stream()
+                        .mapToLong(validator -> validator.power().units())
+                        .sum());
     }
 
     /** Reports which clocks are wrong. Call from one thread only. */
@@ -148,7 +156,7 @@ public final class Instrumentation implements AutoCloseable {
     }
 
     /** Reports whether this node signs. Call from one thread only. */
-    public void report(SigningState signing) {
+    public void report(NodeSigning signing) {
         metrics.signing(signing);
     }
 

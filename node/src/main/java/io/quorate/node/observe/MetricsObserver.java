@@ -62,7 +62,7 @@ public final class MetricsObserver implements Observer {
      * Creates an observer that updates these metrics.
      *
      * @param nanos a monotonic clock, in nanoseconds
-     * @param names labels and voting power of validators
+     * @param names labels of validators
      */
     public MetricsObserver(NodeMetrics metrics, LongSupplier nanos, Names names) {
         this.metrics = metrics;
@@ -71,16 +71,13 @@ public final class MetricsObserver implements Observer {
         this.lastFinality = nanos.getAsLong();
     }
 
-    /** Looks up the label and the voting power of validators. */
+    /** Looks up the labels of validators. */
     public interface Names {
         /** The label of the validator at an index of an epoch's set. */
         String of(Epoch epoch, ValidatorIndex index);
 
         /** The label of the validator with a key; the same as by its index. */
         String of(PublicKey key);
-
-        /** The voting power at an index of an epoch's set; 0 if there is none. */
-        long power(Epoch epoch, ValidatorIndex index);
     }
 
     private record Fault(String reason, String validator, String period) {}
@@ -108,12 +105,6 @@ public final class MetricsObserver implements Observer {
         while (rounds.size() > GRACE_ROUNDS) {
             countMissingVotes(rounds.pollFirstEntry());
         }
-        TreeSet<ValidatorIndex> active = new TreeSet<>();
-        rounds.values().forEach(votes -> active.addAll(votes.voters));
-        long power = active.stream()
-                .mapToLong(index -> names.power(round.epoch(), index))
-                .sum();
-        metrics.activeParticipants(active.size(), power);
     }
 
     /**

@@ -18,7 +18,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.ledger.validators.Slash;
 import io.quorate.protocol.types.PeerFault;
-import io.quorate.protocol.types.SigningState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,11 +161,11 @@ public final class NodeMetrics implements AutoCloseable {
     private void registerOwnGauges() {
         gauge(
                 "consensus.active.participants",
-                "Validators whose vote was counted in one of the last rounds",
+                "Validators of the current set whose votes reach this node",
                 participants::get);
         gauge(
                 "consensus.active.power",
-                "Voting power of the validators whose vote was counted in one of the last rounds",
+                "Voting power of the validators of the current set whose votes reach this node",
                 activePower::get);
         Gauge.builder("clock.offset", () -> clockOffsetSeconds)
                 .description("How far this machine's clock is ahead of most validators'")
@@ -242,7 +241,7 @@ public final class NodeMetrics implements AutoCloseable {
         skippedViews.add(0, validator);
     }
 
-    /** Number and total voting power of the validators whose votes arrived in the last rounds. */
+    /** Number and total voting power of the validators whose votes reach this node. */
     public void activeParticipants(int count, long power) {
         participants.set(count);
         activePower.set(power);
@@ -272,13 +271,13 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** Whether this node signs votes. A node that is no validator has no such metric. */
-    public void signing(SigningState state) {
-        String reason = state == SigningState.SIGNING ? "" : state.name().toLowerCase(Locale.ROOT);
+    public void signing(NodeSigning state) {
+        String reason = state == NodeSigning.SIGNING ? "" : state.name().toLowerCase(Locale.ROOT);
         replace(
                 signing,
-                state == SigningState.NO_VALIDATOR
+                state == NodeSigning.NO_VALIDATOR
                         ? List.of()
-                        : List.of(MultiGauge.Row.of(Tags.of("reason", reason), state == SigningState.SIGNING ? 1 : 0)));
+                        : List.of(MultiGauge.Row.of(Tags.of("reason", reason), state == NodeSigning.SIGNING ? 1 : 0)));
     }
 
     /** How far this machine's clock is ahead of most validators'. */

@@ -51,13 +51,18 @@ public final class StallDetector {
     public StallDetector(
             ValidatorNames names, Duration blockInterval, LongSupplier nanoClock, LongSupplier chainClock) {
         this.names = names;
-        this.limitNanos = Math.max(
-                LIMIT.toNanos(), blockInterval.multipliedBy(LIMIT_INTERVALS).toNanos());
+        this.limitNanos = limitNanos(blockInterval);
         this.nanoClock = nanoClock;
         this.chainClock = chainClock;
         this.movedNanos = nanoClock.getAsLong();
         this.madeNanos = movedNanos;
         this.warnedNanos = movedNanos;
+    }
+
+    /** The time without a final block after which a chain counts as halted. */
+    static long limitNanos(Duration blockInterval) {
+        return Math.max(
+                LIMIT.toNanos(), blockInterval.multipliedBy(LIMIT_INTERVALS).toNanos());
     }
 
     /** Why the node does not follow the chain; empty if it does. */
@@ -97,7 +102,9 @@ public final class StallDetector {
 
     private String explain(ReplicaSnapshot snapshot, List<PeerSummary> peers, long seconds) {
         TreeSet<String> connected = new TreeSet<>();
-        peers.forEach(peer -> peer.validator().ifPresent(connected::add));
+        peers.stream()
+                .filter(peer -> !peer.isSilent())
+                .forEach(peer -> peer.validator().ifPresent(connected::add));
         List<String> absent = new ArrayList<>();
         ValidatorSet set = snapshot.epoch().set();
         for (ValidatorIndex index : set.indexes()) {
@@ -109,7 +116,10 @@ public final class StallDetector {
         }
         return "no block became final for " + seconds + " s at height " + height + ": view " + snapshot.round()
                 + " waits for "
-                + snapshot.waitingFor().text(index -> names.of(set.get(index).key()))
+                + WaitingText.of(
+                        snapshot,
+                        NodeSigning.of(snapshot.signing()),
+                        index -> names.of(set.get(index).key()))
                 + (absent.isEmpty() ? "" : "; not connected: " + String.join(", ", absent))
                 + snapshot.syncTarget()
                         .map(target ->

@@ -36,11 +36,10 @@ public final class StartupLog {
                 .or(() -> validator.held().stream().findFirst())
                 .ifPresentOrElse(
                         signer -> LOG.info(
-                                "votes with validator key {}{}",
-                                signer.publicKey().brief(),
                                 set.indexOf(signer.publicKey()).isPresent()
-                                        ? ""
-                                        : ", which is not in the validator set: see quorate validator status"),
+                                        ? "votes with validator key {}"
+                                        : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
+                                signer.publicKey().brief()),
                         () -> LOG.info("follows the chain without voting"));
     }
 

@@ -91,13 +91,6 @@ public final class ValidatorNames implements MetricsObserver.Names {
         return key.toHex().substring(0, DIGITS);
     }
 
-    @Override
-    public long power(Epoch epoch, ValidatorIndex index) {
-        return validator(epoch, index)
-                .map(validator -> validator.power().units())
-                .orElse(0L);
-    }
-
     private Optional<Validator> validator(Epoch epoch, ValidatorIndex index) {
         return set(epoch).filter(set -> set.contains(index)).map(set -> set.get(index));
     }

@@ -10,14 +10,18 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Knows which validators have stopped voting, connected or not. The replica's thread writes, any thread reads. Validators
+ * Knows which validators have stopped voting, connected or not. The replica's thread reports votes, any thread reads. Validators
  * are known by their keys, so their silence lasts over the end of an epoch.
  */
 public final class VotingActivity implements Observer {
@@ -30,8 +34,14 @@ public final class VotingActivity implements Observer {
 
     private final Function<Epoch, Optional<ValidatorSet>> sets;
     private final long silenceNanos;
+    private final long recentNanos;
     private final LongSupplier nanos;
     private final Map<PublicKey, Voter> voters = new ConcurrentSkipListMap<>();
+    /** This node's validator, and those from whose nodes something comes. */
+    private volatile Set<PublicKey> reached = Set.of();
+
+    private volatile boolean cutOff;
+
     /** The newest round with a vote. Only the replica's thread uses this. */
     private Round newest = Round.GENESIS;
 
@@ -54,13 +64,35 @@ public final class VotingActivity implements Observer {
         this.sets = sets;
         this.silenceNanos = Math.max(
                 SILENCE.toNanos(), blockInterval.multipliedBy(SILENCE_INTERVALS).toNanos());
+        this.recentNanos = StallDetector.limitNanos(blockInterval);
         this.nanos = nanos;
     }
 
-    /** How long a validator has been silent while others voted; empty if it votes. */
+    /** Tells which peers are connected now, and which validator this node is. */
+    public void connected(List<PeerSummary> peers, Optional<PublicKey> self) {
+        cutOff = peers.stream().allMatch(PeerSummary::isSilent);
+        reached = Stream.concat(
+                        self.stream(),
+                        peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Whether a validator's votes reach this node. A halted chain has no new votes, so an old vote counts while its
+     * validator is connected and not silent.
+     */
+    boolean isActive(PublicKey validator) {
+        return Optional.ofNullable(voters.get(validator))
+                .flatMap(Voter::voted)
+                .filter(voted -> nanos.getAsLong() - voted < recentNanos
+                        || (reached.contains(validator) && silence(validator).isEmpty()))
+                .isPresent();
+    }
+
+    /** How long a validator has been silent while others voted; empty if it votes, or this node hears no peer. */
     public Optional<Duration> silence(PublicKey validator) {
         Voter voter = voters.get(validator);
-        if (voter == null) {
+        if (voter == null || cutOff) {
             return Optional.empty();
         }
         long now = nanos.getAsLong();

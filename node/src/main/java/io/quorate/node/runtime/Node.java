@@ -6,6 +6,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
@@ -17,7 +18,6 @@ import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.Snapshots;
@@ -178,10 +178,13 @@ public final class Node implements NodeService, AutoCloseable {
         if (parts.failure.isDone()) {
             return Optional.of("it has stopped");
         }
-        SigningState signing = consensus().signing();
-        return signing == SigningState.SILENCED
-                ? Optional.of("this validator " + signing.text())
-                : parts.stallDetector.reason();
+        NodeSigning signing = signing();
+        return signing.isFault() ? Optional.of("this validator " + signing.text()) : parts.stallDetector.reason();
+    }
+
+    @Override
+    public NodeSigning signing() {
+        return parts.keyCheck.signing(consensus().signing());
     }
 
     @Override

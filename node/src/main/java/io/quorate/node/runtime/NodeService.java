@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
@@ -108,6 +109,18 @@ public interface NodeService {
 
     /** Why the node does not follow the chain; empty if it does. */
     Optional<String> unhealthy();
+
+    /** Why the node should get no traffic, and the next validator should not be restarted yet; empty if it is ready. */
+    default Optional<String> notReady() {
+        return unhealthy()
+                .or(() -> consensus().syncTarget().map(target -> "catching up to height " + target))
+                .or(() -> Optional.of(signing())
+                        .filter(NodeSigning::isStarting)
+                        .map(state -> "this validator " + state.text()));
+    }
+
+    /** Whether the node signs votes, and if not, why. */
+    NodeSigning signing();
 
     /** Whether new blocks become final, as far as this node sees. */
     boolean isFinalizing();

@@ -9,6 +9,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
@@ -48,7 +49,7 @@ import java.util.function.BooleanSupplier;
 
 /** The chain and the state that a stopped node left on its disk. Nothing is changed, and there are no peers. Thread-safe. */
 public final class StoppedNode implements NodeService, AutoCloseable {
-    private static final String STOPPED = "this node is stopped, and its data are only read";
+    private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
     private final Genesis genesis;
     private final Resources resources;
@@ -181,6 +182,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public Optional<String> unhealthy() {
         return Optional.of(STOPPED);
+    }
+
+    @Override
+    public NodeSigning signing() {
+        return NodeSigning.STOPPED;
     }
 
     @Override

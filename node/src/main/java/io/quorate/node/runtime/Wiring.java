@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.state.TreePages;
+import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -13,11 +14,13 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.node.observe.ClockLog;
 import io.quorate.node.observe.HaltObserver;
 import io.quorate.node.observe.Instrumentation;
+import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.Levels;
 import io.quorate.node.observe.LogObserver;
 import io.quorate.node.observe.Observers;
 import io.quorate.node.observe.PeerLog;
+import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentObserver;
 import io.quorate.node.observe.StallDetector;
 import io.quorate.node.observe.StartupLog;
@@ -56,6 +59,7 @@ import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -103,6 +107,7 @@ final class Wiring {
     final Maintenance maintenance;
     final Instrumentation instruments;
     final StallDetector stallDetector;
+    final KeyCheck keyCheck;
     final ValidatorNames names;
     final VotingActivity votingActivity;
     final LeaderClocks leaderClocks;
@@ -196,6 +201,11 @@ final class Wiring {
                 genesis.blockInterval(),
                 System::nanoTime,
                 () -> System.currentTimeMillis() - leaderClocks.offsets().own().toMillis());
+        this.keyCheck = new KeyCheck(
+                keys.validator(),
+                () -> new LedgerQueries(store.state())
+                        .validator(keys.account().publicKey().address())
+                        .flatMap(ValidatorAccount::keys));
         StartupLog.write(
                 config,
                 store.head().map(head -> head.epoch().set()).orElseGet(genesis::validators),
@@ -388,12 +398,18 @@ final class Wiring {
     /** Runs about once a second. */
     private void check() {
         try {
-            stallDetector.check(published.snapshot(), peers.get());
+            ReplicaSnapshot snapshot = published.snapshot();
+            List<PeerSummary> connected = peers.get();
+            stallDetector.check(snapshot, connected);
+            keyCheck.check(snapshot, connected, stallDetector.isFinalizing());
+            votingActivity.connected(
+                    connected,
+                    snapshot.self().map(self -> snapshot.epoch().set().get(self).key()));
             peerLog.summarize();
             maintenance.startDue();
             instruments.report(network.traffic());
-            instruments.report(published.snapshot().signing());
-            instruments.report(published.snapshot().epoch().set(), votingActivity);
+            instruments.report(keyCheck.signing(snapshot.signing()));
+            instruments.report(snapshot.epoch().set(), votingActivity);
             instruments.report(leaderClocks.offsets());
             clockLog.check(leaderClocks.offsets());
             instruments.reportDropped(verifierPool.dropped(), inbox.dropped());

@@ -260,6 +260,12 @@ function judged(health) {
   if (health.signing === 'SILENCED') {
     return { level: 'bad', verdict: 'This validator does not vote', why: 'Another node runs with its key: quorate diagnose says what to do.' };
   }
+  if (health.signing === 'WRONG_KEY') {
+    return { level: 'bad', verdict: 'This validator does not vote', why: 'It lacks its key: quorate diagnose says what to do.' };
+  }
+  if (health.signing === 'STOPPED') {
+    return { level: 'warn', verdict: 'This node is stopped', why: 'Its data are only read. Ask a running node about the chain.' };
+  }
   if (!health.quorumConnected) {
     return {
       level: 'bad',

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.quorate.protocol.types.SigningState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ class GrafanaDashboardTest {
         try (NodeMetrics metrics = MetricsFixture.metrics()) {
             metrics.validatorKnown("alice");
             metrics.networkBytes("in", "vote", 100);
-            metrics.signing(SigningState.SIGNING);
+            metrics.signing(NodeSigning.SIGNING);
             metrics.silence(Map.of("alice", Duration.ZERO));
             metrics.validatorClocks(Map.of("alice", Duration.ZERO));
             Set<String> names = MetricsFixture.names(metrics.scrape());

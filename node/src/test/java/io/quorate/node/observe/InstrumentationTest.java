@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class InstrumentationTest {
-    private static Instrumentation instruments() {
+    static Instrumentation instruments() {
         Genesis dev = Chains.load("dev");
         ValidatorNames names =
                 new ValidatorNames(dev, epoch -> Optional.of(dev.validators()), () -> key -> Optional.empty());

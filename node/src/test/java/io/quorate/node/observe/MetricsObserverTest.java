@@ -42,11 +42,6 @@ class MetricsObserverTest {
         public String of(PublicKey key) {
             return "v" + key.toBytes()[0];
         }
-
-        @Override
-        public long power(Epoch epoch, ValidatorIndex index) {
-            return 10L * (index.number() + 1);
-        }
     });
 
     @AfterEach
@@ -115,8 +110,7 @@ class MetricsObserverTest {
                 .contains("consensus_rounds_completed_total 2.0\n")
                 .contains("finality_latency_seconds_bucket{le=\"0.05\"} 2\n")
                 .contains("vote_propagation_seconds_bucket{le=\"0.025\"} 8\n")
-                .contains("consensus_round_duration_seconds_count 1\n")
-                .contains("consensus_active_participants 4.0\n");
+                .contains("consensus_round_duration_seconds_count 1\n");
     }
 
     @Test
@@ -126,9 +120,7 @@ class MetricsObserverTest {
         }
         assertThat(metrics.scrape())
                 .contains("consensus_vote_missing_total{validator=\"v2\"} 2.0\n")
-                .doesNotContain("validator=\"v0\"")
-                .contains("consensus_active_participants 3.0\n")
-                .contains("consensus_active_power 70.0\n");
+                .doesNotContain("validator=\"v0\"");
     }
 
     @Test
@@ -141,9 +133,7 @@ class MetricsObserverTest {
                     EmptyBlocks.at(number).id());
             observer.heard(vote(late, 2));
         }
-        assertThat(metrics.scrape())
-                .doesNotContain("consensus_vote_missing_total{")
-                .contains("consensus_active_participants 4.0\n");
+        assertThat(metrics.scrape()).doesNotContain("consensus_vote_missing_total{");
     }
 
     @Test

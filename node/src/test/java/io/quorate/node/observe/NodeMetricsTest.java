@@ -3,7 +3,6 @@ package io.quorate.node.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Misbehaviour;
-import io.quorate.protocol.types.SigningState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +67,7 @@ class NodeMetricsTest {
         AtomicBoolean scraped = new AtomicBoolean();
         CompletableFuture<Void> replacing = CompletableFuture.runAsync(() -> {
             while (!scraped.get()) {
-                metrics.signing(SigningState.SIGNING);
+                metrics.signing(NodeSigning.SIGNING);
                 metrics.silence(Map.of("alice", Duration.ZERO, "bob", Duration.ofSeconds(1)));
             }
         });
@@ -89,7 +88,7 @@ class NodeMetricsTest {
 
     private String scrapeOfABusyNode() {
         metrics.validatorKnown("alice");
-        metrics.signing(SigningState.ASKING);
+        metrics.signing(NodeSigning.ASKING);
         metrics.silence(Map.of("dave", Duration.ofSeconds(42)));
         metrics.validatorClocks(Map.of("dave", Duration.ofMillis(5_200)));
         metrics.networkBytes("in", "vote", 100);

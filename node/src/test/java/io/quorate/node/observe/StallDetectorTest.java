@@ -17,7 +17,11 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.Status.ViewHoldings;
+import io.quorate.protocol.types.Status.VoteHoldings;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.protocol.types.VotingPower;
@@ -55,7 +59,12 @@ class StallDetectorTest {
     }
 
     /** A snapshot of Alice's node at a height. */
-    private static ReplicaSnapshot at(long height, Waiting waiting, Optional<Long> syncTarget) {
+    static ReplicaSnapshot at(long height, Waiting waiting, Optional<Long> syncTarget) {
+        return at(height, waiting, syncTarget, List.of());
+    }
+
+    private static ReplicaSnapshot at(
+            long height, Waiting waiting, Optional<Long> syncTarget, List<ViewHoldings> views) {
         BlockHeader head = new BlockHeader(
                 BlockHeader.VERSION,
                 GENESIS.chain(),
@@ -83,7 +92,7 @@ class StallDetectorTest {
                 head,
                 head.id(),
                 Round.of(1, 8),
-                List.of(),
+                views,
                 0,
                 0,
                 0,
@@ -148,6 +157,47 @@ class StallDetectorTest {
 
         check(7);
         assertThat(detector.reason()).as("the chain makes progress again").isEmpty();
+    }
+
+    @Test
+    void aPeerFromWhichNothingComesIsNotConnected() {
+        PeerSummary cut = new PeerSummary(
+                new PeerId("12D3"),
+                "somewhere",
+                true,
+                Optional.of("charlie"),
+                Optional.empty(),
+                Duration.ofSeconds(11),
+                0,
+                0,
+                0,
+                0);
+        check(6);
+        advance(11);
+        detector.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));
+
+        assertThat(detector.reason().orElseThrow()).endsWith("not connected: charlie, dave");
+    }
+
+    @Test
+    void theReasonTellsWhyAVoteMayNeverCome() {
+        Round round = Round.of(1, 9);
+        VoteHoldings skip =
+                new VoteHoldings(Subject.nullify(round), Signers.none(4).with(new ValidatorIndex(2)));
+        ReplicaSnapshot snapshot = at(
+                6,
+                VOTES,
+                Optional.empty(),
+                List.of(new ViewHoldings(round.view(), false, false, false, true, List.of(skip))));
+        check(6);
+        advance(11);
+        detector.check(snapshot, List.of());
+
+        assertThat(detector.reason().orElseThrow()).contains("or for its timeout: charlie voted to skip it");
+        assertThat(WaitingText.of(snapshot, NodeSigning.LISTENING, String::valueOf))
+                .contains("this validator listens");
+        assertThat(WaitingText.of(snapshot, NodeSigning.STOPPED, String::valueOf))
+                .isEqualTo("nothing: this node is stopped");
     }
 
     @Test

@@ -51,17 +51,6 @@ class ValidatorNamesTest {
     }
 
     @Test
-    void thePowerIsThatOfTheEpochsSet() {
-        ValidatorNames names = names(Chains.load("local4"));
-        ValidatorIndex third = new ValidatorIndex(2);
-        assertThat(names.power(new Epoch(1), third))
-                .isEqualTo(four.get(third).power().units())
-                .isPositive();
-        assertThat(names.power(new Epoch(2), third)).isZero();
-        assertThat(names.power(new Epoch(7), third)).isZero();
-    }
-
-    @Test
     void aValidatorUnknownToGenesisIsNamedByItsKey() {
         ValidatorNames names = names(Chains.load("dev"));
         ValidatorIndex dave = new ValidatorIndex(3);

@@ -2,9 +2,11 @@ package io.quorate.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
@@ -13,6 +15,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -99,5 +102,65 @@ class VotingActivityTest {
 
         assertThat(silence(3)).contains(Duration.ofSeconds(16));
         assertThat(silence(2)).isEmpty();
+    }
+
+    private PeerSummary peer(int validator, long silentSeconds) {
+        return new PeerSummary(
+                new PeerId("12D3" + validator),
+                "somewhere",
+                true,
+                Optional.empty(),
+                key(validator),
+                Duration.ofSeconds(silentSeconds),
+                0,
+                0,
+                0,
+                0);
+    }
+
+    private Optional<PublicKey> key(int validator) {
+        return Optional.of(set.get(new ValidatorIndex(validator)).key());
+    }
+
+    private String scrape(ValidatorSet current) {
+        try (Instrumentation instruments = InstrumentationTest.instruments()) {
+            instruments.report(current, activity);
+            return instruments.metrics().scrape();
+        }
+    }
+
+    @Test
+    void onAHaltedChainOnlyThoseThatAreStillHeardAreActive() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        assertThat(scrape(set)).contains("consensus_active_participants 4.0");
+
+        pass(Duration.ofSeconds(11));
+        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0));
+
+        assertThat(scrape(set))
+                .contains(
+                        "consensus_active_participants 2.0",
+                        "consensus_active_power " + set.total().units() / 2 + ".0");
+    }
+
+    @Test
+    void aValidatorThatLeftIsNotActive() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+
+        assertThat(scrape(Chains.load("dev").validators())).contains("consensus_active_participants 1.0");
+    }
+
+    @Test
+    void aNodeThatIsCutOffAccusesNobody() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        vote(Round.of(1, 2), 0);
+        pass(Duration.ofSeconds(38));
+
+        activity.connected(List.of(peer(1, 38)), key(0));
+        assertThat(silence(1)).isEmpty();
+
+        activity.connected(List.of(peer(1, 0)), key(0));
+        assertThat(silence(1)).isPresent();
+        assertThat(scrape(set)).contains("consensus_active_participants 1.0");
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.RecentViews.Arrival;
@@ -101,6 +102,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
+    private NodeSigning signing = NodeSigning.SIGNING;
     private Optional<String> unhealthy = Optional.empty();
     private final Map<PublicKey, Duration> silence = new TreeMap<>();
     private LeaderClocks.Offsets clocks = LeaderClocks.Offsets.NONE;
@@ -456,6 +458,15 @@ public final class FakeNode implements NodeService, BlockStore {
     /** The operator's calls so far: dialled and banned peers, and pruning. */
     synchronized List<String> operatorCalls() {
         return List.copyOf(operatorCalls);
+    }
+
+    @Override
+    public synchronized NodeSigning signing() {
+        return signing;
+    }
+
+    synchronized void signing(NodeSigning state) {
+        signing = state;
     }
 
     @Override

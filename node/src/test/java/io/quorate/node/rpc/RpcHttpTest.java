@@ -9,6 +9,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.PortTakenException;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import java.io.IOException;
@@ -56,6 +57,19 @@ class RpcHttpTest {
             HttpResponse<String> response = rpc.post("{\"jsonrpc\":\"2.0\",\"method\":\"chain.head\"}");
             assertThat(response.statusCode()).isEqualTo(204);
             assertThat(response.body()).isEmpty();
+        }
+    }
+
+    @Test
+    void aValidatorIsNotReadyBeforeItSigns() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            for (NodeSigning state : List.of(NodeSigning.ASKING, NodeSigning.LISTENING)) {
+                rpc.node.signing(state);
+                assertThat(rpc.get("/health").statusCode()).isEqualTo(200);
+                assertThat(rpc.get("/ready").statusCode()).isEqualTo(503);
+            }
+            rpc.node.signing(NodeSigning.NO_VALIDATOR);
+            assertThat(rpc.get("/ready").statusCode()).isEqualTo(200);
         }
     }
 

@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.observe.RecentViews.LastVote;
+import io.quorate.node.observe.WaitingText;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
@@ -90,7 +91,7 @@ final class ConsensusMethods {
                 names.one(set, snapshot.leader()),
                 snapshot.self().map(self -> names.one(set, self)),
                 snapshot.phase(),
-                snapshot.waitingFor().text(index -> names.displayName(set, index)),
+                WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.headId(),
                 snapshot.finalizedRound().epoch(),

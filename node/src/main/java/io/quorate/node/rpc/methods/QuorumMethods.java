@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.WaitingText;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
@@ -76,12 +77,14 @@ final class QuorumMethods {
     private record Health(
             @Doc("whether the node follows the chain") boolean healthy,
             @Doc("why the node is not healthy") Optional<String> reason,
-            @Doc("healthy, and not catching up") boolean ready,
+
+            @Doc("healthy, not catching up, and signing if it is a validator")
+            boolean ready,
 
             @Doc("whether new blocks become final; false while this node catches up on old ones")
             boolean finalizing,
 
-            @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING or SILENCED: whether it votes")
+            @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
             String signing,
 
             @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")
@@ -165,11 +168,11 @@ final class QuorumMethods {
         return new Health(
                 reason.isEmpty(),
                 reason,
-                reason.isEmpty() && snapshot.syncTarget().isEmpty(),
+                node.notReady().isEmpty(),
                 node.isFinalizing(),
-                snapshot.signing().name(),
+                node.signing().name(),
                 snapshot.phase().name(),
-                snapshot.waitingFor().text(index -> names.displayName(set, index)),
+                WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.head().time(),
                 Math.max(0, clock.millis() - snapshot.head().time().millis()),

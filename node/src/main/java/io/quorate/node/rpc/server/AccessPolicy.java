@@ -78,6 +78,11 @@ final class AccessPolicy {
                             + " node with --rpc-methods unsafe");
         }
         if (access.operator().isPresent() && !hasToken(head, access.operator().get())) {
+            if (head.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
+                return Optional.of(
+                        "the token that was sent is not this node's; it may be of an earlier start, or of another node with"
+                                + " the same port: give --rpc-token-file BASE_PATH/rpc-token");
+            }
             return Optional.of(
                     "show that you are its operator, by the bearer token in the file rpc-token of its base path."
                             + " Commands find it by themselves if the node's own user runs them on its machine; else give"

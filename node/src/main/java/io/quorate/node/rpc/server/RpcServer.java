@@ -312,8 +312,7 @@ public final class RpcServer implements AutoCloseable {
             if (drain.probe()) {
                 return Optional.of("the node is stopping");
             }
-            return node.unhealthy()
-                    .or(() -> node.consensus().syncTarget().map(target -> "catching up to height " + target));
+            return node.notReady();
         }
 
         private CompletableFuture<HttpAnswer> later(Supplier<HttpAnswer> work) {

@@ -89,4 +89,13 @@ class AccessPolicyTest {
         assertThat(trusts(DEVELOPMENT.withUnsafe(true), "127.0.0.1", header, "198.51.100.7"))
                 .isTrue();
     }
+
+    @Test
+    void aWrongTokenIsCalledWrong() {
+        HttpHeaders headers = new DefaultHttpHeaders().add("Host", "localhost").add("Authorization", "Bearer old");
+        HttpHead head = new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), Origin.LOOPBACK);
+
+        assertThat(new AccessPolicy(REAL).distrust(head).orElseThrow())
+                .contains("is not this node's", "--rpc-token-file");
+    }
 }

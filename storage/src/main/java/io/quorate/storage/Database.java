@@ -435,6 +435,14 @@ final class Database implements AutoCloseable {
         });
     }
 
+    /** Reads all table files, and compares them with their checksums. */
+    void verifyChecksums() {
+        whileOpen("read", () -> {
+            rocks.verifyChecksum();
+            return true;
+        });
+    }
+
     /**
      * Rewrites the table files that hold keys of a range, which frees the space of deleted entries. Takes long if the
      * files are large. Returns early when the database is closed.

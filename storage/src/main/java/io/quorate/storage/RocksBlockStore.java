@@ -295,6 +295,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
     }
 
+    /**
+     * Reads all table files, also the indexes and events that no header proves.
+     *
+     * @throws StorageException if one does not match its checksums
+     */
+    public void verifyChecksums() {
+        database.verifyChecksums();
+    }
+
     /** What the application can make anew of its state. */
     StateIndex index() {
         return index;

@@ -21,6 +21,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -81,6 +82,7 @@ public final class StoreCheck {
 
     private Report run() throws WrongException {
         Head head = store.head().orElseThrow(() -> new WrongException("there is no block"));
+        store.verifyChecksums();
         Height to = head.block().height();
         Height from = store.oldest();
         BlockId first = GenesisBlock.of(genesis, Ledger.of(genesis, votes, SignatureSchemes.ed25519()))
@@ -130,8 +132,8 @@ public final class StoreCheck {
         transactions += block.transactions().size();
         Optional<List<Receipt>> receipts = store.receipts(height);
         require(
-                receipts.isPresent()
-                        && Receipt.root(receipts.get()).equals(block.header().receiptsRoot()),
+                receipts.map(all -> Receipt.root(all).equals(block.header().receiptsRoot()))
+                        .orElseGet(() -> cameWithSnapshot(block)),
                 block,
                 "has other results than its header says");
         Optional<Certificate> finalization = store.finalization(height);
@@ -140,7 +142,24 @@ public final class StoreCheck {
         }
     }
 
+    /** The node has not executed the block of its snapshot, so it has no results of it. */
+    private boolean cameWithSnapshot(Block block) {
+        return store.origin().stream().anyMatch(step -> step.header().equals(block.header()));
+    }
+
     private void check(Block block, Certificate finalization) throws WrongException {
+        if (store.epoch(finalization.round().epoch()).isEmpty() && cameWithSnapshot(block)) {
+            // The snapshot's block ended its epoch. Only the snapshot's proof has the validators of that epoch.
+            require(
+                    store.origin().stream()
+                                    .anyMatch(step -> step.header().equals(block.header())
+                                            && step.certificate().equals(finalization))
+                            && problem(store.origin()).isEmpty(),
+                    block,
+                    "has a finalization that is not valid");
+            certificates++;
+            return;
+        }
         EpochStart epoch = store.epoch(finalization.round().epoch())
                 .orElseThrow(
                         () -> new WrongException(block + " was finalized by an epoch whose validators are missing"));
@@ -160,14 +179,17 @@ public final class StoreCheck {
         if (store.finalization(header.height()).isEmpty()) {
             return; // it became final through a later block, which was lost in a crash
         }
-        Optional<String> problem = new ReceiptBuilder(store, genesis)
-                .path(header, head.epoch())
-                .flatMap(path -> new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty())
-                        .verify(path)
-                        .map(Outcome.Refused::reason));
+        Optional<String> problem =
+                new ReceiptBuilder(store, genesis).path(header, head.epoch()).flatMap(this::problem);
         if (problem.isPresent()) {
             throw new WrongException("the validators of today do not follow from genesis: " + problem.get());
         }
+    }
+
+    private Optional<String> problem(List<Step> path) {
+        return new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty())
+                .verify(path)
+                .map(Outcome.Refused::reason);
     }
 
     private long entries(Block head) throws WrongException {

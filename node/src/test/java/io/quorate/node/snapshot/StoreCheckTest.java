@@ -24,12 +24,15 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.StateView;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,8 +47,7 @@ class StoreCheckTest {
         return StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), progress -> {});
     }
 
-    @Test
-    void aGoodStorePassesAndAFalseStateOrBlockIsFound() throws Exception {
+    private NodeConfig stoppedNode() throws Exception {
         NodeConfig config = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
         try (Node node = LocalNodes.start(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
@@ -55,6 +57,12 @@ class StoreCheckTest {
                         .isNotNull();
             }
         }
+        return config;
+    }
+
+    @Test
+    void aGoodStorePassesAndAFalseStateOrBlockIsFound() throws Exception {
+        NodeConfig config = stoppedNode();
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath());
                 RocksBlockStore store =
@@ -69,6 +77,60 @@ class StoreCheckTest {
             commit(store, Sha256.hash(new byte[] {1}), StateChanges.NONE);
             assertThatThrownBy(() -> check(store, genesis)).hasMessageContaining("other results");
         }
+    }
+
+    @Test
+    void aStoreThatBeganWithASnapshotPasses() throws Exception {
+        NodeConfig config = stoppedNode();
+        Genesis genesis = config.genesis();
+        Path file = directory.resolve("state.snapshot");
+        try (BasePath base = BasePath.open(config.storage().basePath());
+                RocksBlockStore store = readOnly(base, genesis)) {
+            SnapshotFile.write(store, genesis, file);
+        }
+        try (BasePath base = BasePath.open(directory.resolve("restored"))) {
+            BlockHeader first = SnapshotFile.restore(file, genesis, SignatureSchemes.ed25519(), base);
+            try (RocksBlockStore store = readOnly(base, genesis)) {
+                assertThat(check(store, genesis).from()).isEqualTo(first.height());
+            }
+        }
+    }
+
+    @Test
+    void damageInAnyTableFileIsFound() throws Exception {
+        NodeConfig config = stoppedNode();
+        Genesis genesis = config.genesis();
+        try (BasePath base = BasePath.open(config.storage().basePath())) {
+            try (RocksBlockStore store =
+                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                store.reclaimSpace(); // writes all columns to table files
+            }
+            List<Path> tables;
+            try (Stream<Path> files = Files.list(base.root().resolve("db"))) {
+                tables = files.filter(file -> file.toString().endsWith(".sst")).toList();
+            }
+            assertThat(tables).isNotEmpty();
+            for (Path table : tables) {
+                flipBit(table);
+                assertThatThrownBy(() -> {
+                            try (RocksBlockStore store = readOnly(base, genesis)) {
+                                check(store, genesis);
+                            }
+                        })
+                        .hasMessageContaining("is damaged");
+                flipBit(table);
+            }
+        }
+    }
+
+    private static void flipBit(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[4] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    private static RocksBlockStore readOnly(BasePath base, Genesis genesis) {
+        return RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
     }
 
     /** Another value for one of the proven entries. */

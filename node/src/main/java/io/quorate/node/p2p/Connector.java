@@ -191,11 +191,21 @@ final class Connector implements AutoCloseable {
         control.schedule(() -> findValidators(next, known), next, TimeUnit.MILLISECONDS);
     }
 
-    /** Replaces all connections, one after the other. */
+    /** Dials the peers again. Each new connection replaces one that shows the old validator key. */
     void reintroduce() {
         environment.peerExchange().renewOwn();
+        dialer.wake();
+        control.schedule(
+                this::cutOffUnrenewed, environment.config().times().handshake().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Makes the peers that this node could not dial connect again, one after the other. */
+    private void cutOffUnrenewed() {
         long delay = 0;
         for (PeerConnection peer : environment.peerTable().connections()) {
+            if (!peer.showsOldKey()) {
+                continue;
+            }
             control.schedule(
                     () -> peer.cutOff("it has yet to see this validator's new key"), delay, TimeUnit.MILLISECONDS);
             delay += RENEWAL_MS;

@@ -262,7 +262,7 @@ final class Dialer {
             dialsPending = true;
             return false;
         }
-        if (peerTable.isConnected(peer)
+        if (peerTable.find(peer).filter(open -> !open.showsOldKey()).isPresent()
                 || (!peerTable.isReserved(peer) && reputation.banned(peer).isPresent())) {
             return false;
         }

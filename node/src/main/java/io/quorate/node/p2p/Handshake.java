@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.FailedConnection.Kind;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameDecoder;
@@ -59,6 +60,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private final Ending ending;
     private @Nullable PeerId remote;
     private @Nullable Hello hello;
+    private Optional<PublicKey> shown = Optional.empty();
     private boolean ended;
     private @Nullable Future<?> timeout;
 
@@ -153,6 +155,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 environment.listenPort(),
                 config.software(),
                 config.name());
+        shown = own.validator().map(Hello.ValidatorProof::key);
         write(ctx, FrameKind.HELLO, own.encode());
     }
 
@@ -202,10 +205,15 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (theirs == null) {
             throw new IllegalArgumentException("an accept without a hello");
         }
-        PeerConnection connection = new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs);
+        PeerConnection connection =
+                new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs, shown);
         Optional<Refusal> refusal = environment.peerTable().register(connection, old -> {
             if (old.isPresent()) {
-                environment.listener().disconnected(peer, old.get().info());
+                if (old.get().isRenewedBy(theirs)) {
+                    environment.listener().renewing(peer, old.get().info());
+                } else {
+                    environment.listener().disconnected(peer, old.get().info());
+                }
                 old.get().replaceBy(connection);
             }
             environment.listener().connected(peer, connection.info());

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageReader;
@@ -60,6 +61,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final String address;
     private final boolean inbound;
     private final Hello hello;
+    /** The validator key that this node proved in its own hello. */
+    private final Optional<PublicKey> shown;
+
     private final Origin origin;
     private final OutboundQueue queue;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -78,7 +82,15 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** The peer has chosen another connection, which is not in the peer table yet. */
     private boolean retiring;
 
-    PeerConnection(Environment environment, PeerId id, Channel channel, String address, boolean inbound, Hello hello) {
+    PeerConnection(
+            Environment environment,
+            PeerId id,
+            Channel channel,
+            String address,
+            boolean inbound,
+            Hello hello,
+            Optional<PublicKey> shown) {
+        this.shown = shown;
         this.environment = environment;
         this.id = id;
         this.channel = channel;
@@ -98,6 +110,16 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Whether the peer is neither a validator of the current set nor reserved. */
     boolean isStranger() {
         return !environment.peerTable().isProven(id, hello);
+    }
+
+    /** Whether this node has rotated its validator key since the connection began. */
+    boolean showsOldKey() {
+        return !shown.equals(environment.identity().validator().get().map(Signer::publicKey));
+    }
+
+    /** Whether a new connection with this hello shows a new validator key of either side. */
+    boolean isRenewedBy(Hello newer) {
+        return showsOldKey() || !validatorKey().equals(newer.validator().map(Hello.ValidatorProof::key));
     }
 
     PeerId id() {

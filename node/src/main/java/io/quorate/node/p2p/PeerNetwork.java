@@ -44,6 +44,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
         /** A peer is disconnected. */
         void disconnected(PeerId peer, PeerInfo info);
 
+        /** Takes the place of {@link #disconnected} if a connection with a new validator key follows at once. */
+        default void renewing(PeerId peer, PeerInfo info) {
+            disconnected(peer, info);
+        }
+
         /** A peer sent a message of this size. Only its format has been checked. */
         void received(PeerId peer, Message message, int bytes);
 
@@ -201,8 +206,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Shows the peers this node's new validator key. A connection proves the key of its beginning, so each is replaced,
-     * one after the other: meanwhile, the other peers pass messages on.
+     * Shows the peers this node's new validator key. A connection proves the key of its beginning, so each is replaced.
+     * The old connection carries messages until the new one is open, if this node can dial the peer.
      */
     public void reintroduce() {
         connector().reintroduce();

@@ -225,11 +225,11 @@ final class PeerTable {
 
     /**
      * Whether a new connection replaces the existing one to the same peer. Both sides decide by the same facts, so they
-     * keep the same connection: that of a restarted peer; else the one dialled by the smaller peer id; of two dialled
-     * by the same side, the newer.
+     * keep the same connection: that of a restarted peer, or with a new validator key; else the one dialled by the
+     * smaller peer id; of two dialled by the same side, the newer.
      */
     private boolean isPreferred(PeerId peer, boolean inbound, Hello hello, PeerConnection existing) {
-        if (hello.instance() != existing.hello().instance()) {
+        if (hello.instance() != existing.hello().instance() || existing.isRenewedBy(hello)) {
             return true;
         }
         if (inbound == existing.inbound()) {

@@ -49,6 +49,12 @@ record PeerEvents(
         rateLimiter.forget(peer);
     }
 
+    /** Keeps the peer's messages that wait to be verified: among them are the first votes of the new epoch. */
+    @Override
+    public void renewing(PeerId peer, PeerInfo info) {
+        inbox.offer(new Input.Disconnected(peer));
+    }
+
     private boolean isKnown(PeerInfo info) {
         return info.reserved()
                 || info.validator()

@@ -7,6 +7,7 @@ import io.quorate.node.p2p.connection.FrameDecoder;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.protocol.codec.Limits;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests that closed connections leave no timers behind, which would keep them in memory. */
@@ -45,7 +46,8 @@ class ClosedConnectionTest {
 
     private PeerConnection connection(EmbeddedChannel channel) {
         Hello hello = Hello.of(TestPeer.identity(2), 1, 1, "test", "test");
-        return new PeerConnection(environment, TestPeer.key(2).peerId(), channel, "somewhere", true, hello);
+        return new PeerConnection(
+                environment, TestPeer.key(2).peerId(), channel, "somewhere", true, hello, Optional.empty());
     }
 
     /** Closes the channel as a socket does; {@link EmbeddedChannel#close()} would cancel all timers itself. */

@@ -156,7 +156,8 @@ class PeerTableTest {
                 new RemoteChannel(host),
                 host,
                 inbound,
-                Hello.of(identity, instance, 1, "test", "test"));
+                Hello.of(identity, instance, 1, "test", "test"),
+                Optional.empty());
     }
 
     /** A channel with a given remote address. */

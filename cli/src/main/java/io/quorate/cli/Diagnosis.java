@@ -5,6 +5,7 @@ import static io.quorate.cli.CliJson.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.NodeSigning;
+import io.quorate.node.observe.StallDetector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,8 +92,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (health.hasNonNull("syncTarget")) {
             return "waiting does not help, as no connected peer sends the block after "
-                    + text(health, "finalizedHeight") + ": most likely all have removed it. Start this node on an empty"
-                    + " base path with --sync snapshot, or connect it to a node that keeps all blocks";
+                    + text(health, "finalizedHeight") + ": most likely all have removed it. Stop this node, move db out"
+                    + " of its base path and start it with --sync snapshot, or connect it to a node that keeps all blocks";
         }
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
@@ -106,6 +107,14 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     "This node is stopped at height " + text(health, "finalizedHeight")
                             + ", and its data are only read.",
                     "to do       " + advice());
+        }
+        String[] reason = health.path("reason").asText("").split(StallDetector.ADVICE, 2);
+        if (reason.length == 2 && reason[0].startsWith(StallDetector.LEFT_BEHIND)) {
+            // All else that the node knows is about an old validator set.
+            return List.of(
+                    "This node cannot catch up, so it does not see whether blocks become final.",
+                    "because     " + reason[0],
+                    "to do       " + reason[1]);
         }
         List<String> lines = new ArrayList<>();
         if (signing() == NodeSigning.SILENCED) {

@@ -122,6 +122,19 @@ class DiagnosisTest {
         assertThat(diagnosis().advice()).startsWith("wait");
     }
 
+    @Test
+    void aNodeThatIsLeftBehindDoesNotBlameTheValidatorsOfItsOldSet() {
+        health.put("healthy", false).put("finalizing", false).put("finalizedHeight", 0);
+        health.put("reason", "this node is left behind at height 0; to do: start it with --sync snapshot");
+        lose("bob", 100);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node cannot catch up, so it does not see whether blocks become final.",
+                        "because     this node is left behind at height 0",
+                        "to do       start it with --sync snapshot");
+    }
+
     /** All peers may have removed the blocks that a new node needs. */
     @Test
     void aNodeThatCannotCatchUpIsNotToldToWait() {

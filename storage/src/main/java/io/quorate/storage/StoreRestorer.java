@@ -147,7 +147,10 @@ public final class StoreRestorer implements AutoCloseable {
         cache.clear();
     }
 
-    /** Writes the first block, and moves the store to its place. Then this object is closed. */
+    /**
+     * Writes the first block, and moves the store to its place. Then this object is closed. A store in that place is
+     * deleted: the caller has checked that it has no block after genesis.
+     */
     public void finish(Beginning beginning) {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
@@ -176,6 +179,9 @@ public final class StoreRestorer implements AutoCloseable {
         }
         close();
         try {
+            if (Files.exists(target)) {
+                Files.move(target, base.root().resolve("replaced"), StandardCopyOption.ATOMIC_MOVE);
+            }
             Files.move(base.database(), target, StandardCopyOption.ATOMIC_MOVE);
             BasePath.syncNames(target.resolveSibling(""));
             BasePath.syncNames(base.root());

@@ -19,6 +19,12 @@ import org.slf4j.LoggerFactory;
  * no progress of the chain, which may have halted: the time of the newest one decides.
  */
 public final class StallDetector {
+    /** How the reason begins if peers are ahead and do not send the next block. */
+    public static final String LEFT_BEHIND = "this node is left behind";
+
+    /** What stands between that reason and its advice. */
+    public static final String ADVICE = "; to do: ";
+
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
     private static final Duration LIMIT = Duration.ofSeconds(10);
     /** An idle chain has a block in each interval, and a view may fail. */
@@ -91,13 +97,37 @@ public final class StallDetector {
         if (finalizing || (started && moves && snapshot.syncTarget().isPresent())) {
             reason = Optional.empty();
         } else if (started || !moves) {
-            String why = explain(snapshot, peers, TimeUnit.NANOSECONDS.toSeconds(now - madeNanos));
+            String why = heightAhead(peers)
+                    .filter(ahead -> !moves)
+                    .map(this::leftBehind)
+                    .orElseGet(() -> explain(snapshot, peers, TimeUnit.NANOSECONDS.toSeconds(now - madeNanos)));
             reason = Optional.of(why);
             if (now - warnedNanos > WARN_INTERVAL_NANOS) {
                 warnedNanos = now;
                 LOG.warn("{}", why);
             }
         }
+    }
+
+    /**
+     * The height that most peers claim to have reached, if this node is behind it. Strangers count only if no known
+     * validator is connected: a node that is far behind may know none of today's keys.
+     */
+    private Optional<Long> heightAhead(List<PeerSummary> peers) {
+        boolean known = peers.stream().anyMatch(peer -> peer.validator().isPresent());
+        List<Long> claims = peers.stream()
+                .filter(peer -> !peer.isSilent() && (!known || peer.validator().isPresent()))
+                .map(PeerSummary::finalizedHeight)
+                .sorted()
+                .toList();
+        return claims.stream().skip((claims.size() - 1) / 2).findFirst().filter(claim -> claim > height + 1);
+    }
+
+    private String leftBehind(long ahead) {
+        return LEFT_BEHIND + " at height " + height + ": its peers say that they are at height " + ahead
+                + ", but none sends the next block, so most likely they have pruned it" + ADVICE
+                + (height == 0 ? "start this node again" : "stop this node, move db out of its base path and start it")
+                + " with --sync snapshot, or connect it to a node that keeps all blocks";
     }
 
     private String explain(ReplicaSnapshot snapshot, List<PeerSummary> peers, long seconds) {

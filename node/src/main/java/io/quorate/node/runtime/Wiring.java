@@ -134,15 +134,7 @@ final class Wiring {
         BasePath base = resources.add(BasePath.open(config.storage().basePath()));
         this.keys = keySource.get();
         SignatureScheme scheme = Chains.votes(genesis);
-        if (config.storage().sync() == NodeConfig.Sync.SNAPSHOT && StoreRestorer.isPossible(base)) {
-            fetchSnapshot(base, scheme, network(config, scheme));
-        }
-        if (genesis.restart().isPresent() && StoreRestorer.isPossible(base)) {
-            throw OperatorException.failure(
-                    "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
-                            + " lacks: run quorate restart apply, or start with --sync snapshot once a peer has a snapshot");
-        }
-        this.store = resources.add(RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages()));
+        this.store = resources.add(openStore(config, base, scheme));
         config.voting().haltHeight().ifPresent(this::checkAhead);
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
@@ -195,6 +187,7 @@ final class Wiring {
                 network,
                 peer -> network.stranger(peer).isEmpty(),
                 System::nanoTime));
+        snapshots.start();
         store.onCommit(snapshots::committed);
         this.stallDetector = new StallDetector(
                 names,
@@ -271,6 +264,32 @@ final class Wiring {
         replicaThread.start();
         var unused = events.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Opens the store. With {@code --sync snapshot}, a snapshot first replaces one that has no block after genesis. */
+    private RocksBlockStore openStore(NodeConfig config, BasePath base, SignatureScheme scheme) {
+        if (config.storage().sync() == NodeConfig.Sync.SNAPSHOT) {
+            if (!StoreRestorer.isPossible(base)) {
+                RocksBlockStore present = openStore(base);
+                if (present.head()
+                        .filter(head -> head.block().height().isAfter(Height.ZERO))
+                        .isPresent()) {
+                    return present;
+                }
+                present.close();
+            }
+            fetchSnapshot(base, scheme, network(config, scheme));
+        }
+        return openStore(base);
+    }
+
+    private RocksBlockStore openStore(BasePath base) {
+        if (genesis.restart().isPresent() && StoreRestorer.isPossible(base)) {
+            throw OperatorException.failure(
+                    "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
+                            + " lacks: run quorate restart apply, or start with --sync snapshot once a peer has a snapshot");
+        }
+        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
     }
 
     private void fetchSnapshot(BasePath base, SignatureScheme votes, PeerNetwork temporary) {

@@ -89,6 +89,9 @@ public final class SnapshotServer implements AutoCloseable {
     /** Whether a snapshot is due. For the thread that commits. */
     private boolean due;
 
+    /** The height of the newest snapshot. For the thread that commits. */
+    private Height newest = Height.ZERO;
+
     // for the thread of this object
     private final Deque<Held> newestFirst = new ArrayDeque<>();
     private final ServingQuota quota = new ServingQuota();
@@ -131,16 +134,34 @@ public final class SnapshotServer implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
+    /**
+     * Makes a snapshot of the head, because those of the last process are gone and a halted chain brings no new one.
+     * Call before the first commit.
+     */
+    public void start() {
+        store.head().map(head -> head.block()).ifPresent(block -> {
+            due = block.height().number() >= interval;
+            makeIfDue(block, store.finalization(block.height()).isPresent());
+        });
+    }
+
     /** Makes a snapshot, if one is due. Called after each commit by the thread that commits, before the next one. */
     public void committed(Commit commit) {
         due |= isDue(commit.block());
+        makeIfDue(commit.block(), commit.finalization().isPresent());
+    }
+
+    private void makeIfDue(Block block, boolean certified) {
+        // A snapshot is of no use without the blocks after it.
+        due |= store.oldest().isAfter(newest);
         // Without a certificate of its own, the block could not be proven.
-        if (due && commit.finalization().isPresent()) {
+        if (due && certified) {
             due = false;
+            newest = block.height();
             EpochStart epoch = store.head().orElseThrow().epoch();
             CompletableFuture<StateView> view = new CompletableFuture<>();
             store.snapshotOnDisk(view::complete);
-            if (!run(() -> add(view, commit.block(), epoch))) {
+            if (!run(() -> add(view, block, epoch))) {
                 var unused = view.thenAccept(StateView::close);
             }
         }

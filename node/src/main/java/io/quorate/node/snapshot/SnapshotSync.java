@@ -122,10 +122,10 @@ public final class SnapshotSync {
     }
 
     /**
-     * Fetches a snapshot, and makes it the store of a base path that has none.
+     * Fetches a snapshot, and makes it the store of a base path that has no block after genesis.
      *
      * @param network not started yet; closed at the end
-     * @return whether there is a store now; if not, no peer had a snapshot
+     * @return whether a peer had a snapshot
      * @throws IOException with a line for the operator, if the node can't listen
      */
     public static boolean run(Genesis genesis, SignatureScheme votes, BasePath base, PeerNetwork network)

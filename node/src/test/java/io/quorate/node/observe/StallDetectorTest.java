@@ -159,6 +159,36 @@ class StallDetectorTest {
         assertThat(detector.reason()).as("the chain makes progress again").isEmpty();
     }
 
+    private static PeerSummary peerAt(long height, Optional<String> validator) {
+        return new PeerSummary(
+                new PeerId("12D3"), "somewhere", true, validator, Optional.empty(), Duration.ZERO, height, 0, 0, 0);
+    }
+
+    private String reasonAmong(long height, PeerSummary... peers) {
+        detector.check(at(height, VOTES, Optional.empty()), List.of(peers));
+        advance(11);
+        detector.check(at(height, VOTES, Optional.empty()), List.of(peers));
+        return detector.reason().orElseThrow();
+    }
+
+    /** A new node knows only the keys of genesis, so it may take all validators for strangers. */
+    @Test
+    void aNodeAmongPrunedPeersIsAdvisedToStartFromASnapshot() {
+        String reason = reasonAmong(0, peerAt(900, Optional.empty()));
+
+        assertThat(reason).contains("height 900", "pruned", "--sync snapshot").doesNotContain("not connected", "move");
+        assertThat(log.lines()).containsExactly(reason);
+        assertThat(reasonAmong(7, peerAt(900, Optional.of("bob")))).contains("move db", "--sync snapshot");
+    }
+
+    @Test
+    void strangersAndOneLiarCannotHideAHalt() {
+        PeerSummary stranger = peerAt(900, Optional.empty());
+
+        assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), peerAt(900, Optional.of("dave")), stranger, stranger))
+                .startsWith("no block became final");
+    }
+
     @Test
     void aPeerFromWhichNothingComesIsNotConnected() {
         PeerSummary cut = new PeerSummary(

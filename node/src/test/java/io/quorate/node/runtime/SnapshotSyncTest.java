@@ -91,6 +91,51 @@ class SnapshotSyncTest {
         }
     }
 
+    @Test
+    void aNodeThatHasOnlyGenesisStartsFromASnapshot() throws Exception {
+        LocalNodes.start(follower(DevelopmentKeys.DAVE, Map.of())).close();
+        try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, interval()))) {
+            passSnapshotAndHalt(bob);
+            startsFromSnapshotOf(bob);
+        }
+    }
+
+    @Test
+    void aRestartedNodeOfAHaltedChainServesASnapshot() throws Exception {
+        try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, interval()))) {
+            passSnapshotAndHalt(bob);
+        }
+        try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, interval()))) {
+            startsFromSnapshotOf(bob);
+        }
+    }
+
+    @Test
+    void aNodeThatHasPrunedServesASnapshotBeforeItsIntervalIsOver() throws Exception {
+        try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, Map.of()))) {
+            passSnapshotAndHalt(bob);
+            assertThat(bob.removeOld(1).get(1, TimeUnit.MINUTES).removed()).isPositive();
+            passSnapshotAndHalt(bob);
+            startsFromSnapshotOf(bob);
+        }
+    }
+
+    private void passSnapshotAndHalt(Node bob) throws Exception {
+        try (Node alice = LocalNodes.start(nodes.config(DevelopmentKeys.ALICE, LocalNodes.bootnodes(bob)))) {
+            for (int i = 0; i <= INTERVAL; i++) {
+                awaitBlock(bob, finalizeValue(alice, i));
+            }
+        }
+    }
+
+    private void startsFromSnapshotOf(Node peer) throws Exception {
+        Map<String, String> fast = new HashMap<>(LocalNodes.bootnodes(peer));
+        fast.put("sync", "snapshot");
+        try (Node dave = LocalNodes.start(follower(DevelopmentKeys.DAVE, fast))) {
+            assertThat(dave.blocks().oldest()).isGreaterThanOrEqualTo(new Height(INTERVAL));
+        }
+    }
+
     private static Map<String, String> interval() {
         return Map.of("snapshot-interval", Integer.toString(INTERVAL));
     }

@@ -27,6 +27,7 @@ import io.quorate.storage.StateView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** operations.md, Checking a disk. */
 class StoreCheckTest {
@@ -48,7 +51,34 @@ class StoreCheckTest {
     }
 
     private NodeConfig stoppedNode() throws Exception {
-        NodeConfig config = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
+        return stoppedNode(Duration.ofHours(1));
+    }
+
+    private NodeConfig stoppedNode(Duration epoch) throws Exception {
+        NodeConfig usual = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
+        Genesis dev = usual.genesis();
+        Genesis genesis = new Genesis(
+                dev.chain(),
+                dev.name(),
+                true,
+                dev.time(),
+                dev.scheme(),
+                dev.delta(),
+                dev.blockInterval(),
+                epoch,
+                dev.limits(),
+                dev.members(),
+                dev.staking(),
+                dev.ledger());
+        NodeConfig config = new NodeConfig(
+                genesis,
+                usual.identity(),
+                usual.storage(),
+                usual.network(),
+                usual.voting(),
+                usual.rpc(),
+                usual.metrics(),
+                usual.log());
         try (Node node = LocalNodes.start(config)) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 Transaction transaction = LocalNodes.value(node, i);
@@ -79,9 +109,11 @@ class StoreCheckTest {
         }
     }
 
-    @Test
-    void aStoreThatBeganWithASnapshotPasses() throws Exception {
-        NodeConfig config = stoppedNode();
+    /** With epochs of 1 ms, the snapshot's block is the last of its epoch. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3_600_000})
+    void aStoreThatBeganWithASnapshotPasses(long epochMillis) throws Exception {
+        NodeConfig config = stoppedNode(Duration.ofMillis(epochMillis));
         Genesis genesis = config.genesis();
         Path file = directory.resolve("state.snapshot");
         try (BasePath base = BasePath.open(config.storage().basePath());

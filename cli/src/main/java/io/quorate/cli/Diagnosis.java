@@ -43,7 +43,19 @@ record Diagnosis(JsonNode health, JsonNode set) {
         return !finalizes() && health.path("healthy").asBoolean() && health.hasNonNull("syncTarget");
     }
 
+    private String[] reasonAndAdvice() {
+        return health.path("reason").asText("").split(StallDetector.ADVICE, 2);
+    }
+
+    private boolean isLeftBehind() {
+        String[] parts = reasonAndAdvice();
+        return parts.length == 2 && parts[0].startsWith(StallDetector.LEFT_BEHIND);
+    }
+
     String advice() {
+        if (isLeftBehind()) {
+            return reasonAndAdvice()[1];
+        }
         if (signing() == NodeSigning.STOPPED) {
             return "ask a running node (--rpc) whether blocks become final";
         }
@@ -108,13 +120,12 @@ record Diagnosis(JsonNode health, JsonNode set) {
                             + ", and its data are only read.",
                     "to do       " + advice());
         }
-        String[] reason = health.path("reason").asText("").split(StallDetector.ADVICE, 2);
-        if (reason.length == 2 && reason[0].startsWith(StallDetector.LEFT_BEHIND)) {
+        if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
             return List.of(
                     "This node cannot catch up, so it does not see whether blocks become final.",
-                    "because     " + reason[0],
-                    "to do       " + reason[1]);
+                    "because     " + reasonAndAdvice()[0],
+                    "to do       " + advice());
         }
         List<String> lines = new ArrayList<>();
         if (signing() == NodeSigning.SILENCED) {

@@ -469,6 +469,7 @@
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
                 <systemPropertyVariables>
+                  <blocks>1000000</blocks>
                   <corpus>all</corpus>
                   <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>

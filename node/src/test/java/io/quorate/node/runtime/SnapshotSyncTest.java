@@ -20,6 +20,7 @@ import io.quorate.storage.RocksLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -117,6 +118,25 @@ class SnapshotSyncTest {
             assertThat(bob.removeOld(1).get(1, TimeUnit.MINUTES).removed()).isPositive();
             passSnapshotAndHalt(bob);
             startsFromSnapshotOf(bob);
+        }
+    }
+
+    /** The profile long sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final. */
+    @Test
+    void aValidatorFarBehindVotesWithoutFetchingTheOldBlocks() throws Exception {
+        int blocks = Integer.getInteger("blocks", 2_000);
+        NodeConfig old = nodes.config(DevelopmentKeys.BOB, interval());
+        LongChain.write(old.storage().basePath(), old.genesis(), blocks);
+        try (Node bob = LocalNodes.start(old)) {
+            Map<String, String> fast = new HashMap<>(LocalNodes.bootnodes(bob));
+            fast.put("sync", "snapshot");
+            long start = System.nanoTime();
+            try (Node alice = LocalNodes.start(nodes.config(DevelopmentKeys.ALICE, fast))) {
+                assertThat(finalizeValue(alice, 0)).isGreaterThan(new Height(blocks));
+                assertThat(alice.blocks().oldest()).isEqualTo(new Height(blocks));
+                System.out.println(
+                        blocks + " blocks behind; voted after " + Duration.ofNanos(System.nanoTime() - start));
+            }
         }
     }
 

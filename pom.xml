@@ -20,8 +20,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Long searches have this tag. The profile long runs them. -->
-    <excludedGroups>search</excludedGroups>
+    <!-- Long searches have this tag, and process tests of what the simulator shows too. The profile long runs them. -->
+    <excludedGroups>long</excludedGroups>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>

@@ -127,7 +127,7 @@ class ReceiptJsonTest {
 
     /** Covers the remaining parts of receipts: transaction results and failures, several steps, and a checkpoint. */
     @Test
-    @Tag("search")
+    @Tag("long")
     void everyFlippedBitOfOtherReceiptsIsRefused() {
         // Sets of one validator keep the receipts short.
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
@@ -152,7 +152,7 @@ class ReceiptJsonTest {
     }
 
     @Test
-    @Tag("search")
+    @Tag("long")
     void everyFlippedBitOfAProofOfAbsenceIsRefused() {
         assertEveryFlipIsRefused(ReceiptJson.write(unexecuted), ReceiptJsonTest::verify);
         byte[] bytes = StoredForms.encode(unexecuted);

@@ -40,7 +40,7 @@ class CharactersTest {
 
     @ParameterizedTest
     @EnumSource(CharacterKind.class)
-    @Tag("search")
+    @Tag("long")
     void twoByzantineOfSevenAreTolerated(CharacterKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();
     }

@@ -84,7 +84,7 @@ class CorpusTest {
     }
 
     @Test
-    @Tag("search")
+    @Tag("long")
     void everyInvariantHoldsForLargerScenarios() {
         List<String> failures = new ArrayList<>();
         LongStream.range(0, RANGE).filter(Corpus::isChosen).forEach(seed -> run(seed, VIEWS, failures));

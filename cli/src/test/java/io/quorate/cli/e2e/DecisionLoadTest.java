@@ -1,5 +1,7 @@
 package io.quorate.cli.e2e;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -76,7 +78,8 @@ class DecisionLoadTest {
 
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void concurrentVotesAreCountedLikeSequentialOnes() throws Exception {
+    @Tag("long")
+void concurrentVotesAreCountedLikeSequentialOnes() throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(CLIENTS);
         try (TestNetwork testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE)) {
             testNetwork.startAll();

@@ -1,5 +1,7 @@
 package io.quorate.cli.e2e;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tag;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -64,7 +66,8 @@ class LiarTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"equivocate", "nullify-and-finalize", "double-notarize+replay"})
-    void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
+    @Tag("long")
+void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
         startWithDaveAs(character);
         for (Member member : honest) {
             Await.until(

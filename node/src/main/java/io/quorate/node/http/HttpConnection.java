@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
@@ -215,8 +216,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, requestHead.method(), requestHead.path(), Unpooled.EMPTY_BUFFER);
         request.headers().set(requestHead.headers());
-        WebSocketServerHandshaker handshaker = new WebSocketServerHandshaker13(
-                requestHead.path(), socket.protocol().orElse(null), decoding);
+        WebSocketServerHandshaker handshaker =
+                new WebSocketServerHandshaker13(
+                        requestHead.path(), socket.protocol().orElse(null), decoding) {
+                    @Override
+                    protected WebSocketFrameDecoder newWebsocketDecoder() {
+                        return new ShrinkingFrameDecoder(decoding);
+                    }
+                };
         try {
             var unused = handshaker.handshake(context.channel(), request).addListener(sent -> {
                 if (sent.isSuccess()) {

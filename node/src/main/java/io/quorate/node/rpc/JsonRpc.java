@@ -21,6 +21,9 @@ public final class JsonRpc {
     private static final Logger LOG = LoggerFactory.getLogger(JsonRpc.class);
     private static final JsonNode NO_ID = NullNode.getInstance();
 
+    /** Errors repeat the id and are sent even when no memory is left for answers, so an id must be short. */
+    private static final int MAX_ID_BYTES = 128;
+
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
 
@@ -168,11 +171,17 @@ public final class JsonRpc {
     /** Runs one call; empty for a notification. */
     private CompletableFuture<Optional<byte[]>> one(JsonNode request, ResponseLimit limit, Runner runner) {
         JsonNode id = request.path("id");
-        boolean idFits = id.isMissingNode() || id.isTextual() || id.isNumber() || id.isNull();
+        boolean idFits = id.isMissingNode()
+                || id.isNumber()
+                || id.isNull()
+                || (id.isTextual() && RpcJson.write(id).length <= MAX_ID_BYTES);
         JsonNode echoed = idFits && !id.isMissingNode() ? id : NO_ID;
         Optional<String> problem = !request.isObject()
                 ? Optional.of("a call is a JSON object")
-                : !idFits ? Optional.of("\"id\" must be a string, a number or null") : problem(request);
+                : !idFits
+                        ? Optional.of("\"id\" must be a number, null, or a string of at most " + MAX_ID_BYTES
+                                + " bytes of JSON")
+                        : problem(request);
         if (problem.isPresent()) {
             RpcAnswer<JsonNode> refused = new RpcAnswer.Failure<>(invalid(problem.get()));
             return CompletableFuture.completedFuture(serialized(limit, echoed, false, refused));

@@ -3,6 +3,7 @@ package io.quorate.node.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -12,6 +13,7 @@ import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.node.transport.Origin;
 import java.nio.channels.ClosedChannelException;
@@ -239,5 +241,24 @@ class SocketConnectionTest {
         assertThat(peer.isOpen()).isFalse();
         assertThat(peer.closedWith).containsExactly(1013);
         assertThat(budget.used()).isZero();
+    }
+
+    @Test
+    void theBeginningOfAFrameDoesNotKeepTheBufferOfTheLongFrameBeforeIt() {
+        UnpooledByteBufAllocator memory = new UnpooledByteBufAllocator(false);
+        EmbeddedChannel channel = new EmbeddedChannel(
+                new ShrinkingFrameDecoder(WebSocketDecoderConfig.newBuilder().build()));
+        channel.config().setAllocator(memory);
+
+        // Two text frames, of 60,000 and 2 bytes, with a mask of zero.
+        channel.writeInbound(
+                memory.buffer().writeShort(0x81fe).writeShort(60_000).writeZero(4 + 59_999));
+        channel.writeInbound(
+                memory.buffer().writeZero(1).writeShort(0x8182).writeZero(4).writeByte('o'));
+        assertThat(channel.releaseInbound()).isTrue();
+
+        assertThat(memory.metric().usedHeapMemory()).isLessThan(1_000);
+        channel.writeInbound(memory.buffer().writeByte('k'));
+        assertThat(channel.<TextWebSocketFrame>readInbound().text()).isEqualTo("ok");
     }
 }

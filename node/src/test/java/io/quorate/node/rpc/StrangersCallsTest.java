@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
@@ -9,6 +10,7 @@ import io.quorate.ledger.state.Bytes;
 import io.quorate.node.http.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +67,42 @@ class StrangersCallsTest {
 
             rpc.pass(Duration.ofSeconds(1));
             assertThat(taken(rpc, 10, i -> "12." + i + ".0.1")).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void anErrorDoesNotRepeatALongId() {
+        try (RpcHarness rpc = new RpcHarness(directory)) {
+            String call = "{\"jsonrpc\":\"2.0\",\"method\":\"x\",\"id\":\"";
+            assertThat(rpc.answer(call + "i".repeat(126) + "\"}").get("id").textValue())
+                    .hasSize(126);
+
+            for (String id : List.of("i".repeat(127), "\\u0001".repeat(30))) {
+                JsonNode answer = rpc.answer(call + id + "\"}");
+                assertThat(answer.get("id").isNull()).isTrue();
+                assertThat(answer.at("/error/code").intValue()).isEqualTo(ErrorCode.INVALID_REQUEST.number());
+            }
+        }
+    }
+
+    @Test
+    void aLongReceiptIsNotWrittenOnTheThreadThatReportsFinality() {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                Workers workers = new Workers(1, 2)) {
+            Transaction awaited = transaction(rpc, 0);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100);
+            CompletableFuture<Boolean> busy = new CompletableFuture<>();
+            workers.run(Origin.LOOPBACK, busy::join, () -> {});
+            CompletableFuture<Optional<byte[]>> answer = calls.answer(
+                    call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
+                    Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+
+            rpc.node.seal(List.of(awaited), List.of(new Receipt.Ok(awaited.id(), List.of(new byte[100_000]))));
+
+            boolean answeredAtOnce = answer.isDone();
+            busy.complete(true);
+            assertThat(answeredAtOnce).isFalse();
+            assertThat(answer.join().orElseThrow().length).isGreaterThan(200_000);
         }
     }
 

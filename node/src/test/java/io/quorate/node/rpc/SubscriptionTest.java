@@ -533,7 +533,7 @@ class SubscriptionTest {
         try (RpcHarness rpc = new RpcHarness(directory, config);
                 TestSocket socket = new TestSocket(rpc.server.address())) {
             String notification = "{\"jsonrpc\":\"2.0\",\"method\":\"subscribe\",\"params\":[\"blocks\"]}";
-            String lengthy = "{\"jsonrpc\":\"2.0\",\"id\":\"" + "x".repeat(8_000) + "\",\"method\":\"chain.head\"}";
+            String lengthy = "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"rpc.discover\"}";
             String call = notification.replace("{", "{\"id\":1,");
             for (int i = 0; i < 3; i++) {
                 socket.send("[" + notification + "," + notification + "," + lengthy + "," + call + "]");

@@ -3,6 +3,8 @@ package io.quorate.node.rpc.methods;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Clocks;
+import io.quorate.node.rpc.ThrottledCalls;
+import io.quorate.node.rpc.WorkBudget;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -28,8 +30,12 @@ final class TransactionSubmitter {
     /** Time until the expiry of transactions that the node signs. */
     private static final Duration TIME_TO_LIVE = Duration.ofMinutes(5);
 
+    /** Receipts up to this footprint are cheap enough to write for all waiting calls on one thread. */
+    private static final long SHORT_RECEIPT_BYTES = 16 << 10;
+
     private final NodeService node;
     private final Workers workers;
+    private final ThrottledCalls longAnswers;
     private final InstantSource clock;
     /** Limits the calls that wait for transactions signed by the node. */
     private final Semaphore ownPermits;
@@ -46,6 +52,7 @@ final class TransactionSubmitter {
     TransactionSubmitter(NodeService node, Workers workers, Clocks clocks, int waiting) {
         this.node = node;
         this.workers = workers;
+        this.longAnswers = new ThrottledCalls(workers, new WorkBudget(clocks));
         this.clock = clocks.wall();
         this.ownPermits = new Semaphore(waiting);
         this.clientSlots = new SlotPool(waiting, clocks.nanos());
@@ -103,7 +110,7 @@ final class TransactionSubmitter {
         batch.sendTo(node, workers::finish);
     }
 
-    /** Waits for any transaction on behalf of a client. No further thread is woken for the answer. */
+    /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
     CompletableFuture<Ending> await(Origin from, TransactionId id, Duration timeout) {
         CompletableFuture<Ending> ending = new CompletableFuture<>();
         Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> ending.complete(new Ending.Overloaded()));
@@ -111,7 +118,27 @@ final class TransactionSubmitter {
             return CompletableFuture.completedFuture(new Ending.Overloaded());
         }
         slot.get().use(true);
-        return await(ending, id, timeout, slot.get()::release);
+        CompletableFuture<Ending> answer = await(ending, id, timeout, slot.get()::release);
+        if (answer.isDone() || from.equals(Origin.LOOPBACK)) {
+            return answer;
+        }
+        return answer.thenCompose(outcome -> outcome instanceof Ending.Final done
+                        && done.transaction().receipt().footprint() > SHORT_RECEIPT_BYTES
+                ? findInTurn(from, id)
+                : CompletableFuture.completedFuture(outcome));
+    }
+
+    /**
+     * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds no
+     * receipt.
+     */
+    private CompletableFuture<Ending> findInTurn(Origin from, TransactionId id) {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        CompletableFuture<Ending> ending = turn.thenApply(granted -> granted
+                ? node.find(id).<Ending>map(Ending.Final::new).orElseGet(Ending.TimeUp::new)
+                : new Ending.Overloaded());
+        longAnswers.run(from, () -> turn.complete(true), () -> turn.complete(false));
+        return ending;
     }
 
     /**

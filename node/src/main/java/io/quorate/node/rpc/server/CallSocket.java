@@ -5,6 +5,7 @@ import io.quorate.node.http.SocketLimits;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.http.SocketService;
 import io.quorate.node.rpc.JsonRpc;
+import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.transport.Origin;

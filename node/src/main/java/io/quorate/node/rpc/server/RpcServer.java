@@ -22,6 +22,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcJson;
 import io.quorate.node.rpc.RpcMethod;
+import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.WorkBudget;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.feed.Feed;

@@ -1,14 +1,12 @@
-package io.quorate.node.rpc.server;
+package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.WorkBudget;
-import io.quorate.node.rpc.Workers;
 import io.quorate.node.transport.Origin;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 
 /** Runs calls on the workers. Calls of clients that have exceeded their {@link WorkBudget} are delayed. */
-final class ThrottledCalls {
+public final class ThrottledCalls {
     /** A delayed call outlives its connection, so the limit on connections is no limit on them. */
     private static final int MAX_DELAYED = 1_024;
 
@@ -17,7 +15,8 @@ final class ThrottledCalls {
     private final Semaphore localPlaces = new Semaphore(MAX_DELAYED);
     private final Semaphore remotePlaces = new Semaphore(MAX_DELAYED);
 
-    ThrottledCalls(Workers workers, WorkBudget budget) {
+    /** Creates a throttle that charges calls to this budget. */
+    public ThrottledCalls(Workers workers, WorkBudget budget) {
         this.workers = workers;
         this.budget = budget;
     }
@@ -27,7 +26,7 @@ final class ThrottledCalls {
      *
      * @param refuse runs instead of the call if the queue is full, or too many calls are delayed
      */
-    void run(Origin from, Runnable call, Runnable refuse) {
+    public void run(Origin from, Runnable call, Runnable refuse) {
         // Checked by the worker, not when queued: earlier calls of the client may have used up its budget meanwhile.
         workers.run(
                 from,

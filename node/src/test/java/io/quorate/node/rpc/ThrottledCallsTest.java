@@ -1,10 +1,7 @@
-package io.quorate.node.rpc.server;
+package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.rpc.Clocks;
-import io.quorate.node.rpc.WorkBudget;
-import io.quorate.node.rpc.Workers;
 import io.quorate.node.transport.Origin;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;

@@ -166,6 +166,10 @@ public final class Verifier {
 
     /** Checks a transaction's chain, key and signature. */
     public Verdict<Transaction> transaction(Transaction transaction) {
+        return transaction(transaction, known);
+    }
+
+    private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions noteIn) {
         if (!transaction.chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
         }
@@ -175,7 +179,7 @@ public final class Verifier {
         if (!isWellSigned(transaction)) {
             return new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
         }
-        known.add(transaction);
+        noteIn.add(transaction);
         return accepted(transaction);
     }
 
@@ -184,6 +188,11 @@ public final class Verifier {
      * {@link Flaw} of the accepted block: a header over the limits (then the body is not checked), or a bad signature.
      */
     public Verdict<CheckedBlock> block(Block block) {
+        // Anybody can make up a block, and a known transaction is exempt from the rate of strangers.
+        return block(block, VerifiedTransactions.NONE);
+    }
+
+    private Verdict<CheckedBlock> block(Block block, VerifiedTransactions noteIn) {
         if (!block.header().chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " is of another chain");
         }
@@ -194,20 +203,20 @@ public final class Verifier {
             return new Verdict.Rejected<>(
                     PeerFault.INVALID_BLOCK, "the body of " + block + " is not what its header says");
         }
-        return accepted(new CheckedBlock(block, flaw(block)));
+        return accepted(new CheckedBlock(block, flaw(block, noteIn)));
     }
 
     /** Checks a proposal: its leader's vote, then its block. */
     public Verdict<CheckedProposal> proposal(Proposal proposal, EpochSets sets) {
         return vote(proposal.vote(), sets)
-                .then(vote -> block(proposal.block()))
+                .then(vote -> block(proposal.block(), known))
                 .map(block -> new CheckedProposal(proposal, block.value()));
     }
 
-    private Optional<Flaw> flaw(Block block) {
+    private Optional<Flaw> flaw(Block block, VerifiedTransactions noteIn) {
         boolean foreign = false;
         for (int i = 0; i < block.transactions().size(); i++) {
-            Verdict<Transaction> verdict = transaction(block.transactions().get(i));
+            Verdict<Transaction> verdict = transaction(block.transactions().get(i), noteIn);
             if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
                 if (rejected.peerFault() == PeerFault.INVALID_SIGNATURE) {
                     return Optional.of(new Flaw.BadSignature(i));

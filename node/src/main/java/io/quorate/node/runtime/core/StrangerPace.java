@@ -4,6 +4,7 @@ import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
@@ -66,6 +67,15 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
                 .mapToLong(StrangerPace::price)
                 .sum();
         return Math.min((double) bytes, MAX_SECONDS * rate());
+    }
+
+    /**
+     * Verifies transactions, and returns what they cost. If they are not accepted, those that have become known still
+     * cost their price, as they are free from now on.
+     */
+    double cost(List<Transaction> transactions, BooleanSupplier accept) {
+        double due = price(transactions);
+        return accept.getAsBoolean() ? due : Math.max(0, due - price(transactions));
     }
 
     /** The price of one transaction, in bytes. */

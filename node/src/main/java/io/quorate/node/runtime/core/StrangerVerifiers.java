@@ -28,6 +28,12 @@ final class StrangerVerifiers implements AutoCloseable {
     /** Messages of each stranger per period. All 25 together cannot use up the event loop with these. */
     private static final int MAX_MESSAGES = 80;
 
+    /**
+     * The most that a client can submit. With long signatures, made-up evidence takes megabytes of a block, far more than
+     * the highest price. Real evidence reaches the validators in messages of its own.
+     */
+    private static final int MAX_TRANSACTION_BYTES = 2 * Transaction.MAX_BYTES;
+
     /** Verifies a message and passes it on. */
     interface Check {
         /**
@@ -90,6 +96,10 @@ final class StrangerVerifiers implements AutoCloseable {
     }
 
     private void add(PeerId from, Origin origin, Message.TransactionsMessage message) {
+        if (message.transactions().stream().anyMatch(transaction -> transaction.size() > MAX_TRANSACTION_BYTES)) {
+            dropped.incrementAndGet();
+            return;
+        }
         // A known transaction costs at least its signature.
         double price = message.transactions().size() + pace.price(message.transactions());
         transactions.add(
@@ -117,13 +127,14 @@ final class StrangerVerifiers implements AutoCloseable {
         }
     }
 
-    /** Verifies transactions whose price was paid. What is not accepted costs nothing. */
+    /** Verifies transactions whose price was paid, and refunds what they did not cost. */
     private void verify(PeerId from, Message.TransactionsMessage message, double price) {
         List<Transaction> useful =
                 message.transactions().stream().filter(futile.negate()).toList();
-        double due = pace.price(useful);
-        boolean accepted = !useful.isEmpty() && pass(from, new Message.TransactionsMessage(message.round(), useful));
-        transactions.refund(accepted ? Math.max(0, price - due) : price);
+        double cost = pace.cost(
+                useful,
+                () -> !useful.isEmpty() && pass(from, new Message.TransactionsMessage(message.round(), useful)));
+        transactions.refund(Math.max(0, price - cost));
     }
 
     /** Verifies a message and passes it on; false if it was invalid or dropped. */

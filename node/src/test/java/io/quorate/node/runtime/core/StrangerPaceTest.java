@@ -15,7 +15,9 @@ import io.quorate.ledger.decisions.Weighting;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -78,5 +80,19 @@ class StrangerPaceTest {
                 "d", new DecisionRules(thousand, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()));
 
         assertThat(pace.price(List.of(transaction(1, open.encode())))).isGreaterThan(64_000);
+    }
+
+    @Test
+    void validTransactionsOfARejectedMessageStayPaid() {
+        Set<Transaction> verified = new HashSet<>();
+        StrangerPace remembering = new StrangerPace(() -> 1, verified::contains);
+        Transaction valid = transaction(1);
+
+        double cost = remembering.cost(List.of(valid, transaction(2)), () -> {
+            verified.add(valid);
+            return false;
+        });
+
+        assertThat(cost).isEqualTo((double) StrangerPace.price(valid));
     }
 }

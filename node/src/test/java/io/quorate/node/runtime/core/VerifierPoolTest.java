@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -14,6 +15,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -148,8 +150,8 @@ class VerifierPoolTest {
         return proposal(epoch, Collections.nCopies(16, longTransaction()));
     }
 
-    private static Message proposal(long epoch, List<Transaction> transactions) {
-        BlockHeader header = new BlockHeader(
+    private static BlockHeader header(long epoch, int bodySize, Hash transactionsRoot) {
+        return new BlockHeader(
                 BlockHeader.VERSION,
                 GENESIS.chain(),
                 new Epoch(epoch),
@@ -159,12 +161,16 @@ class VerifierPoolTest {
                 new BlockTime(500),
                 1,
                 1,
-                1, // the body's size is not checked before the vote
-                Hash.ZERO,
+                bodySize,
+                transactionsRoot,
                 Hash.ZERO,
                 Hash.ZERO,
                 Hash.ZERO,
                 Hash.ZERO);
+    }
+
+    private static Message proposal(long epoch, List<Transaction> transactions) {
+        BlockHeader header = header(epoch, 1, Hash.ZERO); // the body is not checked before the vote
         Vote vote = new Vote(
                 Subject.notarize(Round.of(epoch, 1), View.ZERO, header.id()),
                 new ValidatorIndex(1),
@@ -201,6 +207,30 @@ class VerifierPoolTest {
 
         assertThat(verifiedInline(1)).isZero();
         assertThat(verifyingThreads).isEmpty();
+    }
+
+    @Test
+    void aStrangersTransactionThatIsLongerThanAnyClientsIsDropped() {
+        Message tooLong = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(1 << 20)));
+
+        verifierPool.receive(BOB, tooLong);
+        assertThat(verifierPool.dropped()).isZero();
+        verifierPool.receive(EVE, tooLong);
+        assertThat(verifierPool.dropped()).isEqualTo(1);
+    }
+
+    @Test
+    void aMadeUpBlockDoesNotMakeItsTransactionsFreeOfCharge() {
+        SeenTransactions seen = new SeenTransactions(8);
+        Verifier verifier =
+                new Verifier(GENESIS.chain(), GENESIS.limits(), new RecordingScheme(), new RecordingScheme(), seen);
+        Transaction transaction = transaction(100);
+        BlockHeader header = header(1, transaction.size(), MerkleTree.root(List.of(transaction.bytes())));
+
+        assertThat(verifier.block(Block.of(header, List.of(transaction)))).isInstanceOf(Verdict.Accepted.class);
+
+        assertThat(verifyingThreads).hasSize(1);
+        assertThat(seen.contains(transaction)).isFalse();
     }
 
     @Test

@@ -27,7 +27,8 @@ import java.util.function.Predicate;
  * <p>Trusted peers (validators of the current set, and reserved peers) have two pools, so that blocks and transactions
  * never delay a vote. Their short messages are verified directly on the event loop up to a rate limit, because that
  * costs less than waking another thread. All other peers are strangers, whose messages go to {@link
- * StrangerVerifiers}. Blocks that this node requested go to the pools of trusted peers.
+ * StrangerVerifiers}. Blocks that this node requested from strangers have a third pool, so that made-up ones do not
+ * delay those of validators.
  *
  * <p>All queues are limited in messages and bytes, because a message may be as long as a block. When a queue is full,
  * or a peer has used up its share, a message is dropped and counted. Its bytes count until the replica takes it.
@@ -66,11 +67,13 @@ public final class VerifierPool implements AutoCloseable {
     private final Ingress.Knowledge known;
     private final ThreadPoolExecutor consensusPool;
     private final ThreadPoolExecutor bulkPool;
+    private final ThreadPoolExecutor strangerBlockPool;
     private final StrangerVerifiers strangerVerifiers;
     private final Function<PeerId, Optional<Origin>> strangers;
     private final PerPeer<Share> shares;
     private final AtomicLong consensusBytes = new AtomicLong();
     private final AtomicLong bulkBytes = new AtomicLong();
+    private final AtomicLong strangerBlockBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
     private final LongAdder repeated = new LongAdder();
     private final LongSupplier nanoClock;
@@ -111,6 +114,7 @@ public final class VerifierPool implements AutoCloseable {
         this.known = known;
         this.consensusPool = pool("verifier", threads, CONSENSUS_QUEUE);
         this.bulkPool = pool("bulk-verifier", threads, BULK_QUEUE);
+        this.strangerBlockPool = pool("stranger-blocks", threads, BULK_QUEUE);
         this.strangerVerifiers = new StrangerVerifiers(
                 (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),
                 new StrangerPace(
@@ -207,7 +211,12 @@ public final class VerifierPool implements AutoCloseable {
         long bytes = MessageFootprint.of(message);
         int messages = share.waiting.incrementAndGet();
         long bytesOfPeer = share.bytes.addAndGet(bytes);
-        AtomicLong laneTotal = lane == Inbox.Lane.CONSENSUS ? consensusBytes : bulkBytes;
+        boolean strangersBlock = message instanceof Message.BlockResponse
+                && strangers.apply(from).isPresent();
+        AtomicLong laneTotal =
+                strangersBlock ? strangerBlockBytes : lane == Inbox.Lane.CONSENSUS ? consensusBytes : bulkBytes;
+        ThreadPoolExecutor pool =
+                strangersBlock ? strangerBlockPool : lane == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool;
         long bytesOfLane = laneTotal.addAndGet(bytes);
         Runnable release = () -> {
             share.bytes.addAndGet(-bytes);
@@ -215,7 +224,7 @@ public final class VerifierPool implements AutoCloseable {
         };
         boolean room = messages <= PEER_SHARE && bytesOfPeer <= PEER_BYTES && bytesOfLane <= LANE_BYTES;
         boolean taken = room
-                && submit(lane, () -> {
+                && submit(pool, () -> {
                     boolean queued = false;
                     try {
                         queued = check(from, message, lane, release);
@@ -233,9 +242,8 @@ public final class VerifierPool implements AutoCloseable {
         }
     }
 
-    /** Runs a verification on the pool of a lane; false if the queue is full. */
-    private boolean submit(Inbox.Lane lane, Runnable task) {
-        ThreadPoolExecutor pool = lane == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool;
+    /** Runs a verification on a pool; false if the queue is full. */
+    private static boolean submit(ThreadPoolExecutor pool, Runnable task) {
         try {
             pool.execute(task);
             return true;
@@ -315,6 +323,7 @@ public final class VerifierPool implements AutoCloseable {
     public void close() {
         consensusPool.shutdownNow();
         bulkPool.shutdownNow();
+        strangerBlockPool.shutdownNow();
         strangerVerifiers.close();
     }
 }

@@ -317,6 +317,26 @@ class VerifierPoolTest {
     }
 
     @Test
+    void aStrangersBlocksTakeNeitherTheRoomNorTheThreadsOfAValidatorsBlocks() throws InterruptedException {
+        verificationGate = new CountDownLatch(1);
+        List<Transaction> body = List.of(longTransaction());
+        BlockHeader header = header(
+                1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
+        Message block = new Message.BlockResponse(Block.of(header, body), Optional.empty());
+        for (int i = 0; i < 150; i++) {
+            verifierPool.receive(EVE, block);
+        }
+        assertThat(verifiedInline(2)).as("both threads are busy").isZero();
+
+        for (int i = 0; i < 150; i++) {
+            verifierPool.receive(BOB, block);
+        }
+
+        assertThat(verifierPool.dropped()).isZero();
+        assertThat(verifiedInline(2)).as("two other threads").isZero();
+    }
+
+    @Test
     void onlyTheVoteOfAFinalizedProposalIsVerified() throws InterruptedException {
         certified.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
 

@@ -1,7 +1,5 @@
 package io.quorate.cli.e2e;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Tag;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -42,6 +40,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +78,7 @@ class DecisionLoadTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     @Tag("long")
-void concurrentVotesAreCountedLikeSequentialOnes() throws Exception {
+    void concurrentVotesAreCountedLikeSequentialOnes() throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(CLIENTS);
         try (TestNetwork testNetwork = new TestNetwork(directory, "local4", ALICE, BOB, CHARLIE, DAVE)) {
             testNetwork.startAll();

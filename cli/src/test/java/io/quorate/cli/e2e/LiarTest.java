@@ -1,7 +1,5 @@
 package io.quorate.cli.e2e;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Tag;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -20,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +66,7 @@ class LiarTest {
     @ParameterizedTest
     @ValueSource(strings = {"equivocate", "nullify-and-finalize", "double-notarize+replay"})
     @Tag("long")
-void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
+    void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
         startWithDaveAs(character);
         for (Member member : honest) {
             Await.until(

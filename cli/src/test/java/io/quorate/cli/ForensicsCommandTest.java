@@ -14,6 +14,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Overlay;
+import io.quorate.ledger.state.StateTree;
 import io.quorate.ledger.state.TreePages;
 import io.quorate.ledger.validators.Slash;
 import io.quorate.ledger.validators.SlashRecords;
@@ -78,6 +79,11 @@ class ForensicsCommandTest {
     private final List<RocksBlockStore> opened = new ArrayList<>();
 
     private static Block block(Height height, BlockId parent, long millis, List<Transaction> transactions) {
+        return block(height, parent, millis, transactions, Hash.ZERO);
+    }
+
+    private static Block block(
+            Height height, BlockId parent, long millis, List<Transaction> transactions, Hash stateRoot) {
         return Block.of(
                 new BlockHeader(
                         BlockHeader.VERSION,
@@ -92,7 +98,7 @@ class ForensicsCommandTest {
                         Block.bodySize(transactions),
                         MerkleTree.root(List.of()),
                         Hash.ZERO,
-                        Hash.ZERO,
+                        stateRoot,
                         GENESIS.validators().hash(),
                         GENESIS.validators().hash()),
                 transactions);
@@ -129,7 +135,8 @@ class ForensicsCommandTest {
                 RocksBlockStore store =
                         RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.DEFAULT, new TreePages())) {
             store.commit(commit(genesis, StateChanges.NONE, Optional.of(start), List.of()));
-            Block block = block(new Height(1), genesis.id(), millis, transactions);
+            Block block = block(
+                    new Height(1), genesis.id(), millis, transactions, StateTree.root(changes.over(store.state())));
             store.commit(commit(block, changes, Optional.empty(), List.of(held)));
             store.sync();
         }
@@ -194,6 +201,7 @@ class ForensicsCommandTest {
                         new Height(1),
                         new BlockTime(1),
                         transaction.id()));
+        StateTree.update(state);
         Path path = Path.of(node(
                 "alice",
                 1,

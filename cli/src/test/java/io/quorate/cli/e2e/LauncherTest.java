@@ -83,8 +83,8 @@ class LauncherTest {
         Programs.Ran again = launch("node");
 
         assertThat(first.err()).contains(PREPARING);
-        assertThat(first.out()).contains("-Xmx512m").endsWith("io.quorate.cli.Main --alice\n");
-        assertThat(again.out()).contains("-Xmx512m");
+        assertThat(first.out()).contains("-Xmx1g").endsWith("io.quorate.cli.Main --alice\n");
+        assertThat(again.out()).contains("-Xmx1g");
     }
 
     /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
@@ -92,7 +92,7 @@ class LauncherTest {
     void onlyANodeOnItsOwnUsesTheOptimizingCompiler() throws Exception {
         assertThat(launch("--bob").out()).contains("-XX:TieredStopAtLevel=1");
         assertThat(launch("devnet").out()).contains("-XX:TieredStopAtLevel=1");
-        assertThat(launch("node").out()).contains("-Xmx512m").doesNotContain("-XX:TieredStopAtLevel");
+        assertThat(launch("node").out()).contains("-Xmx1g").doesNotContain("-XX:TieredStopAtLevel");
     }
 
     /**

@@ -48,7 +48,7 @@ class OperatorTest {
             Shell other = Shell.in(elsewhere);
             Programs.Ran stranger = other.run(register);
             assertThat(stranger.status()).isEqualTo(1);
-            assertThat(stranger.err()).contains("rpc-token", "--rpc-token-file").containsOnlyOnce("kv.put");
+            assertThat(stranger.err()).contains("rpc-token", "--rpc-token-file").containsOnlyOnce("system.register");
             Programs.Ran withToken = other.run("quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
                     + machine.resolve("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();

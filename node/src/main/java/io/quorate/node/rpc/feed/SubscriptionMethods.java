@@ -1,6 +1,8 @@
 package io.quorate.node.rpc.feed;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.state.Bytes;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
@@ -10,6 +12,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +46,9 @@ public final class SubscriptionMethods {
             @Doc("the first block to send; blocks that are final already are sent at once")
                     @Values(min = 0, max = Long.MAX_VALUE - 1, fallback = "the next block")
                     Optional<Long> fromHeight,
-            @Doc("for transactions, where it is required: the key of their sender") Optional<Hash> sender,
+            @Doc("for transactions, where it is required: the key of their sender")
+                    @Values(min = Hash.SIZE, max = PublicKey.ADDRESS_BYTES)
+                    Optional<Bytes> sender,
             @Doc("for decisions: the topic of the only one to send") @Values(min = 1, max = 128)
                     Optional<String> decision,
             Arguments call)
@@ -81,7 +86,7 @@ public final class SubscriptionMethods {
         return RpcError.of(ErrorCode.TOO_MANY_SUBSCRIPTIONS, message).asException();
     }
 
-    private static Topic topic(String label, Optional<Hash> sender, Optional<String> decision) throws RpcException {
+    private static Topic topic(String label, Optional<Bytes> sender, Optional<String> decision) throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
                     "sender", sender.isPresent() ? "belongs to transactions only" : "is required: whose transactions");
@@ -94,7 +99,9 @@ public final class SubscriptionMethods {
             case "finality" -> new Topic.Finality();
             case "decisions" -> new Topic.Decisions(decision);
             case "evidence" -> new Topic.Evidence();
-            default -> new Topic.Transactions(sender.orElseThrow().toHex());
+            default ->
+                new Topic.Transactions(
+                        HexFormat.of().formatHex(sender.orElseThrow().toBytes()));
         };
     }
 

@@ -169,13 +169,14 @@ public final class SnapshotServer implements AutoCloseable {
 
     /**
      * Every node comes to the same answer, as it depends only on the chain: the height is a multiple of the interval, and
-     * not of the same minute as the multiple before.
+     * not of the same minute as the multiple before. The first multiple is always due.
      */
     private boolean isDue(Block block) {
         long height = block.height().number();
         return height > 0
                 && height % interval == 0
                 && store.header(new Height(height - interval))
+                        .filter(before -> height > interval)
                         .filter(before -> before.time().millis() / MINUTE_MILLIS
                                 == block.header().time().millis() / MINUTE_MILLIS)
                         .isEmpty();

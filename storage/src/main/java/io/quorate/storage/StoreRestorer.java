@@ -65,8 +65,24 @@ public final class StoreRestorer implements AutoCloseable {
         return !Files.exists(base.database().resolve("CURRENT"));
     }
 
+    /** The restored store takes the place of the directory. That must not cost the remains of a damaged one. */
+    private static void checkReplaceable(BasePath base) {
+        if (Files.isSymbolicLink(base.database())) {
+            throw new StorageException(
+                    base.database()
+                            + " is a link, which a snapshot would replace: remove it, and put the whole base path on that volume");
+        }
+        String[] data =
+                base.database().toFile().list((directory, name) -> name.endsWith(".sst") || name.endsWith(".log"));
+        if (isPossible(base) && data != null && data.length > 0) {
+            throw new StorageException("the database " + base.database()
+                    + " has data but no file CURRENT: move that directory away, and try again");
+        }
+    }
+
     /** Begins to restore the store of a base path, or goes on after an interruption. */
     public static StoreRestorer open(BasePath base, ChainId chain) {
+        checkReplaceable(base);
         Path directory = base.root().resolve(DIRECTORY);
         if (Files.exists(directory) && !BasePath.isIn(directory)) {
             discard(base); // deleting it was interrupted

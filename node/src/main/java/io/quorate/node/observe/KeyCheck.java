@@ -46,12 +46,15 @@ public final class KeyCheck {
                         .get()
                         .filter(keys -> set.indexOf(keys.current()).isPresent() && !held.holds(keys.coming()))
                         .isPresent();
-        long highest =
-                peers.stream().mapToLong(PeerSummary::finalizedHeight).max().orElse(0);
+        long highest = peers.stream()
+                .filter(peer -> peer.validator().isPresent())
+                .mapToLong(PeerSummary::finalizedHeight)
+                .max()
+                .orElse(0);
         boolean caughtUp = snapshot.syncTarget().isEmpty()
                 && (finalizing
                         || (highest > 0 && highest == snapshot.head().height().number()));
-        if (!lacks) {
+        if (!lacks || snapshot.syncTarget().isPresent()) {
             wrong = false;
         } else if (caughtUp && !wrong) {
             wrong = true;

@@ -110,11 +110,12 @@ public final class StallDetector {
     }
 
     /**
-     * The height that most peers claim to have reached, if this node is behind it. Strangers count only if no known
-     * validator is connected: a node that is far behind may know none of today's keys.
+     * The height that most peers claim to have reached, if this node is behind it. Strangers count only for a node without
+     * blocks and without a known validator: it may know none of today's keys, and has nothing to lose.
      */
     private Optional<Long> heightAhead(List<PeerSummary> peers) {
-        boolean known = peers.stream().anyMatch(peer -> peer.validator().isPresent());
+        boolean known =
+                height > 0 || peers.stream().anyMatch(peer -> peer.validator().isPresent());
         List<Long> claims = peers.stream()
                 .filter(peer -> !peer.isSilent() && (!known || peer.validator().isPresent()))
                 .map(PeerSummary::finalizedHeight)
@@ -126,7 +127,9 @@ public final class StallDetector {
     private String leftBehind(long ahead) {
         return LEFT_BEHIND + " at height " + height + ": its peers say that they are at height " + ahead
                 + ", but none sends the next block, so most likely they have pruned it" + ADVICE
-                + (height == 0 ? "start this node again" : "stop this node, move db out of its base path and start it")
+                + (height == 0
+                        ? "start this node again"
+                        : "if their operators confirm that height, stop this node, move db out of its base path, keep it, and start the node")
                 + " with --sync snapshot, or connect it to a node that keeps all blocks";
     }
 

@@ -207,7 +207,7 @@ public final class SnapshotSync {
 
     /**
      * Asks all peers for their newest snapshots, and chooses one: if possible one that was not tried, of a peer that the
-     * operator named, of a peer that has kept its word, of two peers, and the newest.
+     * operator named, of a peer that has kept its word, and the newest.
      */
     private boolean choose() throws InterruptedException {
         long end = System.nanoTime() + SEARCH.toNanos();
@@ -242,7 +242,6 @@ public final class SnapshotSync {
                                     !tried.contains(each.offer().header()))
                             .thenComparing(each -> each.peers().stream().anyMatch(named))
                             .thenComparing(each -> !unreliable.containsAll(each.peers()))
-                            .thenComparing(each -> each.peers().size() > 1)
                             .thenComparing(each -> each.offer().header().height()));
             if (best.isEmpty() && late && without.containsAll(peers())) {
                 return false;

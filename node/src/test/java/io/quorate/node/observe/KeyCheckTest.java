@@ -35,7 +35,7 @@ class KeyCheckTest {
                 new PeerId("12D3"),
                 "somewhere",
                 true,
-                Optional.empty(),
+                Optional.of("bob"),
                 Optional.empty(),
                 Duration.ZERO,
                 peerHeight,

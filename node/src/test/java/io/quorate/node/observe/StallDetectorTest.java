@@ -182,6 +182,11 @@ class StallDetectorTest {
     }
 
     @Test
+    void noStrangerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
+        assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block became final");
+    }
+
+    @Test
     void strangersAndOneLiarCannotHideAHalt() {
         PeerSummary stranger = peerAt(900, Optional.empty());
 

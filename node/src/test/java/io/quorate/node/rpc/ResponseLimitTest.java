@@ -153,17 +153,24 @@ class ResponseLimitTest {
     @Test
     void theErrorForATooLongResponseHasTheTransactionId() {
         HttpLimits small = HttpLimits.DEFAULT.withSockets(
-                new SocketLimits(10_000, 4, 16_000, 1 << 20, 2, Duration.ofSeconds(20), Duration.ofSeconds(10)));
+                new SocketLimits(30_000, 4, 16_000, 1 << 20, 2, Duration.ofSeconds(20), Duration.ofSeconds(10)));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withHttp(small)).withLedger();
                 TestSocket socket = new TestSocket(rpc.server.address())) {
-            String id = "x".repeat(8_000);
-            socket.send("{\"jsonrpc\":\"2.0\",\"id\":\"" + id + "\",\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}");
+            socket.call("system.register", "['a']");
+            // The vote decides, so its result repeats the long value.
+            ObjectNode vote = object().put("jsonrpc", "2.0").put("id", 1).put("method", "system.quorum.vote");
+            vote.putObject("params")
+                    .put("instanceId", "a")
+                    .put("decision", "d")
+                    .put("value", value(0))
+                    .put("totalInstances", 1);
+            socket.send(vote.toString());
             JsonNode answer = socket.answer();
 
             assertThat(answer.at("/error/code").intValue()).isEqualTo(-32005);
             assertThat(answer.at("/error/data/final").booleanValue()).isTrue();
             assertThat(answer.at("/error/data/txId").textValue())
-                    .isEqualTo(rpc.node.submitted().get(0).id().toString());
+                    .isEqualTo(rpc.node.submitted().get(1).id().toString());
         }
     }
 
@@ -173,9 +180,8 @@ class ResponseLimitTest {
                 new SocketLimits(10_000, 4, 16_000, 1 << 20, 2, Duration.ofSeconds(20), Duration.ofSeconds(10)));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withHttp(small)).withLedger();
                 TestSocket socket = new TestSocket(rpc.server.address())) {
-            String id = "x".repeat(8_000);
             // The first call must be one that is answered at once. Otherwise the next might start before its response.
-            socket.send("[{\"jsonrpc\":\"2.0\",\"id\":\"" + id + "\",\"method\":\"chain.head\"},"
+            socket.send("[{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"rpc.discover\"},"
                     + "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"kv.put\",\"params\":[\"l\",\"v\"]},"
                     + "{\"jsonrpc\":\"2.0\",\"method\":\"kv.put\",\"params\":[\"m\",\"v\"]}]");
             JsonNode answers = socket.answer();
@@ -197,10 +203,14 @@ class ResponseLimitTest {
                 TestSocket socket = new TestSocket(rpc.server.address())) {
             socket.call("system.register", "['a']");
             socket.call("system.quorum.vote", "['a','d','v']");
-            String id = "x".repeat(8_000);
-            socket.send("{\"jsonrpc\":\"2.0\",\"id\":\"" + id
-                    + "\",\"method\":\"system.quorum.vote\",\"params\":[\"a\",\"d\",\"v\"]}");
-            JsonNode answer = socket.answer();
+            // The second call uses up all room, and the third is malformed.
+            socket.send(
+                    "[{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"system.quorum.vote\",\"params\":[\"a\",\"d\",\"v\"]},"
+                            + "{\"jsonrpc\":\"2.0\",\"id\":2,\"method\":\"rpc.discover\"},{\"id\":3}]");
+            JsonNode answers = socket.answer();
+            assertThat(answers.at("/1/error/code").intValue()).isEqualTo(-32005);
+            assertThat(answers.at("/2/error/code").intValue()).isEqualTo(-32600);
+            JsonNode answer = answers.get(0);
             assertThat(answer.at("/error/code").intValue()).isEqualTo(-32000);
             assertThat(answer.at("/error/data/code").textValue()).isEqualTo("ALREADY_VOTED");
             assertThat(answer.at("/error/data/txId").textValue()).hasSize(64);

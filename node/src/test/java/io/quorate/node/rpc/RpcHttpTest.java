@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -245,10 +246,11 @@ class RpcHttpTest {
                 1 << 13, 1 << 13, 100, Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(60));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withHttp(small))) {
             assertThat(rpc.error("rpc.discover", "[]").get("code").intValue()).isEqualTo(-32005);
-            String id = "x".repeat(7_000);
+            String batch = "[" + String.join(",", Collections.nCopies(9, HEAD)) + "]";
             for (int i = 0; i < 20; i++) {
-                JsonNode answer = rpc.answer("{\"jsonrpc\":\"2.0\",\"id\":\"" + id + "\",\"method\":\"chain.head\"}");
-                assertThat(answer.has("result")).isTrue();
+                JsonNode answers = rpc.answer(batch);
+                assertThat(answers).allMatch(answer -> answer.has("result"));
+                assertThat(answers.toString().length()).as("more than is free").isGreaterThan(5_000);
                 assertThat(rpc.error("rpc.discover", "[]").get("code").intValue())
                         .isEqualTo(-32005);
             }

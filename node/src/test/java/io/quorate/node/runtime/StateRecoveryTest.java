@@ -27,6 +27,7 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.StateView;
+import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -127,6 +128,19 @@ class StateRecoveryTest {
             assertThat(format).hasContent("quorate base path 5");
             open(base).close();
             assertThat(format).hasContent("quorate base path 6");
+        }
+    }
+
+    @Test
+    void aSnapshotDoesNotReplaceTheRemainsOfADatabase() throws IOException {
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = open(base)) {
+                grow(store, 3);
+            }
+            Files.delete(directory.resolve("db/CURRENT"));
+
+            assertThatThrownBy(() -> StoreRestorer.open(base, genesis.chain()))
+                    .hasMessageContaining("move that directory away");
         }
     }
 

@@ -151,10 +151,11 @@ class RestorationTest {
     @Test
     void aRestorationThatWasInterruptedAtItsEndBeginsAgain() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
-            Path obstacle = Files.writeString(base.database().resolve("obstacle"), "");
+            Path obstacle = directory.resolve("restoring/replaced");
             try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
                 restoration.choose(offer);
                 restoration.add(sample.entries());
+                Files.createFile(obstacle);
                 assertThatThrownBy(restoration::finish).isInstanceOf(StorageException.class);
             }
             Files.delete(obstacle);

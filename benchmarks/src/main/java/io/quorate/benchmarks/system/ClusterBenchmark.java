@@ -45,7 +45,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Option(names = "--keys", paramLabel = "N", description = "Then write N keys, and measure all but COLD again.")
     private long keys;
 
-    @Option(names = "--short", description = "A few minutes: fewer and shorter runs, less warm-up. Not to be quoted.")
+    @Option(
+            names = "--short",
+            description = "A few minutes: fewer and shorter runs, less warm-up. Good for comparisons only.")
     private boolean brief;
 
     @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")

@@ -22,11 +22,15 @@ import java.util.stream.Stream;
 
 /** Runs the validators of a development network as child processes. */
 final class Devnet implements AutoCloseable {
+    private static final int FIRST_PORT = 30_333;
+    private static final int FIRST_RPC_PORT = 9_944;
+
     private final Terminal terminal;
     private final Path directory;
     private final boolean temporary;
     private final SignatureScheme votes;
     private final List<ValidatorProcess> validators = new ArrayList<>();
+    private final FreePorts ports = new FreePorts();
     private boolean closed;
 
     Devnet(Terminal terminal, Path directory, boolean temporary, SignatureScheme votes) {
@@ -50,21 +54,20 @@ final class Devnet implements AutoCloseable {
             identities.add(identity(i));
         }
         String chain = chain(identities);
-        FreePorts ports = new FreePorts();
         int bootnodePort = 0;
         for (Identity identity : identities) {
-            FreePorts.NodePorts three = ports.next();
+            ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
             Optional<String> bootnode = bootnodePort == 0
                     ? Optional.empty()
                     : Optional.of("/ip4/127.0.0.1/tcp/" + bootnodePort + "/p2p/"
                             + PeerIds.of(identities.get(0).node().publicKey()));
-            bootnodePort = bootnodePort == 0 ? three.peers() : bootnodePort;
+            bootnodePort = bootnodePort == 0 ? own.peers() : bootnodePort;
             synchronized (this) {
                 if (closed) {
                     return;
                 }
-                validators.add(ValidatorProcess.start(
-                        directory, identity.arguments(), identity.name(), chain, three, bootnode));
+                validators.add(
+                        ValidatorProcess.start(directory, identity.arguments(), identity.name(), chain, own, bootnode));
             }
         }
         for (ValidatorProcess validator : validators) {
@@ -162,6 +165,7 @@ final class Devnet implements AutoCloseable {
         boolean delete = temporary && validators.stream().allMatch(ValidatorProcess::isAlive);
         validators.forEach(ValidatorProcess::requestStop);
         validators.forEach(ValidatorProcess::awaitStop);
+        ports.close();
         if (delete) {
             delete();
         }

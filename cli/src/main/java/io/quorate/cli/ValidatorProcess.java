@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A validator in a child process, which ends when this process ends. */
 final class ValidatorProcess {
@@ -24,15 +26,21 @@ final class ValidatorProcess {
     /** More than a node logs before it starts to serve. */
     private static final int LOG_BYTES = 64 * 1024;
 
+    private static final Pattern METRICS = Pattern.compile("serving metrics on http://(\\S+)/metrics");
+
+    /** The metrics port is not among them: a node takes the next free one by itself, and its log names it. */
+    record Ports(int peers, int rpc) {}
+
     private final String name;
     private final Process process;
     private final Path log;
     private final long logStart;
-    private final FreePorts.NodePorts ports;
+    private final Ports ports;
     private final RpcClient client;
+    private String metricsAddress = "";
     private boolean exitReported;
 
-    private ValidatorProcess(String name, Process process, Path log, long logStart, FreePorts.NodePorts ports) {
+    private ValidatorProcess(String name, Process process, Path log, long logStart, Ports ports) {
         this.name = name;
         this.process = process;
         this.log = log;
@@ -51,12 +59,7 @@ final class ValidatorProcess {
 
     /** Starts the process. It may still fail afterwards. */
     static ValidatorProcess start(
-            Path directory,
-            List<String> identity,
-            String name,
-            String chain,
-            FreePorts.NodePorts ports,
-            Optional<String> bootnode) {
+            Path directory, List<String> identity, String name, String chain, Ports ports, Optional<String> bootnode) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -66,7 +69,6 @@ final class ValidatorProcess {
         command.addAll(List.of("--base-path", directory.resolve(name).toString()));
         command.addAll(List.of("--listen-addr", "127.0.0.1", "--port", String.valueOf(ports.peers())));
         command.addAll(List.of("--rpc-port", String.valueOf(ports.rpc())));
-        command.addAll(List.of("--prometheus-port", String.valueOf(ports.metrics())));
         bootnode.ifPresent(address -> command.addAll(List.of("--bootnodes", address)));
         command.add("--exit-with-parent");
         Path log = directory.resolve(name + ".log");
@@ -111,11 +113,11 @@ final class ValidatorProcess {
 
     /** For the table. */
     String metricsAddress() {
-        return address(ports.metrics());
+        return metricsAddress;
     }
 
     String metricsUrl() {
-        return url(ports.metrics()) + "/metrics";
+        return "http://" + metricsAddress + "/metrics";
     }
 
     boolean isAlive() {
@@ -139,8 +141,13 @@ final class ValidatorProcess {
                 name + " does not answer after " + START_TIMEOUT.toSeconds() + " s: see " + log);
     }
 
+    /** Whether the log says that all ports are open. The metrics port is the last. */
     private boolean serves() {
-        return read(logStart, LOG_BYTES).map(text -> text.contains(rpcUrl())).orElse(false);
+        Matcher line = METRICS.matcher(read(logStart, LOG_BYTES).orElse(""));
+        if (line.find()) {
+            metricsAddress = line.group(1);
+        }
+        return !metricsAddress.isEmpty();
     }
 
     private boolean answers() throws InterruptedException {

@@ -66,10 +66,6 @@ final class TestNetwork implements AutoCloseable {
             words.addAll(List.of("--bootnodes", bootnode.address()));
         }
         words.addAll(more);
-        if (!more.contains("--prometheus-port")) {
-            // The default port would be taken from a devnet that another test starts.
-            words.addAll(List.of("--prometheus-port", String.valueOf(member.metrics())));
-        }
         running.put(member, NodeProcess.start(directory, member.name(), words));
     }
 

@@ -128,9 +128,7 @@ final class PeerTable {
         if (config.reservedOnly() && !isReserved(peer)) {
             return Optional.of(new Refusal(Refusal.Cause.FULL, "only reserved nodes are taken"));
         }
-        // A second connection in the other direction needs a slot of that direction.
-        boolean hasSlot = existing != null && existing.inbound() == inbound;
-        if (hasSlot || hasOwnSlot(peer, hello)) {
+        if (!needsSlot(peer, inbound, hello)) {
             return Optional.empty();
         }
         if (isFull(inbound)
@@ -141,6 +139,12 @@ final class PeerTable {
             return Optional.of(new Refusal(Refusal.Cause.FULL, "all slots for peers of its address range are taken"));
         }
         return Optional.empty();
+    }
+
+    /** A connection takes over the slot of the one that it replaces, unless that is closing or of the other direction. */
+    private boolean needsSlot(PeerId peer, boolean inbound, Hello hello) {
+        return !hasOwnSlot(peer, hello)
+                && slotHolders(inbound).noneMatch(holder -> holder.id().equals(peer));
     }
 
     private boolean isFull(boolean inbound) {
@@ -200,7 +204,7 @@ final class PeerTable {
         if (refusal.isPresent()) {
             return refusal;
         }
-        if (connection.inbound() && isFull(true) && !hasOwnSlot(connection.id(), connection.hello())) {
+        if (connection.inbound() && isFull(true) && needsSlot(connection.id(), true, connection.hello())) {
             connectionToReplace(connection.origin())
                     .ifPresent(other -> other.refuse(
                             new Refusal(Refusal.Cause.FULL, "its slot is needed for a peer of another address")));

@@ -113,6 +113,35 @@ class PeerTableTest {
                 .hasValueSatisfying(refusal -> assertThat(refusal.cause()).isEqualTo(Refusal.Cause.FULL));
     }
 
+    /** Otherwise each eviction would add a stranger, as the evicted one is still closing when it returns. */
+    @Test
+    void anEvictedPeerThatReturnsAtOnceNeedsASlot() {
+        int slots = config.limits().inbound();
+        for (int i = 0; i < slots; i++) {
+            register(connection(10 + i, "10.1.2.3", Optional.empty()));
+        }
+        PeerConnection evicted =
+                peerTable.find(TestPeer.key(9 + slots).peerId()).orElseThrow();
+        register(connection(100, "10.2.0.1", Optional.empty()));
+        assertThat(evicted.isClosing()).isTrue();
+
+        assertThat(register(connection(9 + slots, "10.1.2.3", Optional.empty())))
+                .isPresent();
+        assertThat(peerTable.slotsTaken(true)).isEqualTo(slots);
+    }
+
+    @Test
+    void aPeerThatReplacesItsOwnConnectionEvictsNobody() {
+        int slots = config.limits().inbound();
+        register(connection(100, "10.2.0.1", Optional.empty()));
+        for (int i = 1; i < slots; i++) {
+            register(connection(10 + i, "10.1.2.3", Optional.empty()));
+        }
+
+        assertThat(register(connection(100, "10.2.0.1", Optional.empty()))).isEmpty();
+        assertThat(peerTable.slotsTaken(true)).isEqualTo(slots);
+    }
+
     /** Otherwise a connected peer would be considered disconnected. */
     @Test
     void disconnectedIsReportedBeforeTheNextConnected() throws InterruptedException {

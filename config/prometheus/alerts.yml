@@ -67,4 +67,4 @@ groups:
           severity: warning
         annotations:
           summary: "the clock of {{ $labels.validator }} is {{ $value }} s off those of most validators"
-          description: "Its blocks have to wait: synchronise the time of its machine."
+          description: "Synchronise the time of its machine."

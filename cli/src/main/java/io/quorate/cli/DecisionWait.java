@@ -48,8 +48,13 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
         void pause(Duration duration) throws InterruptedException;
     }
 
-    /** How the wait ended. The decision is the last that a node told, if any did. */
-    record Outcome(boolean closed, Optional<JsonNode> decision, Optional<ChainReceipt> receipt) {
+    /**
+     * How the wait ended.
+     *
+     * @param decision the last that a node told, if any did
+     * @param reason why it was still waiting; empty if the decision is closed
+     */
+    record Outcome(boolean closed, Optional<JsonNode> decision, Optional<ChainReceipt> receipt, String reason) {
         String status() {
             return decision.map(each -> CliJson.text(each, "status")).orElse("");
         }
@@ -73,7 +78,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
         while (true) {
             Answer answer = question.ask();
             if (answer instanceof Closed closed) {
-                return new Outcome(true, Optional.of(closed.decision()), closed.receipt());
+                return new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
             }
             Waiting waiting = (Waiting) answer;
             if (waiting.decision().isPresent()) {
@@ -86,7 +91,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
             Duration passed = Duration.ofNanos(clock.nanos() - start);
             Duration left = limit.map(whole -> whole.minus(passed)).orElse(INTERVAL);
             if (left.isNegative() || left.isZero()) {
-                return new Outcome(false, known, Optional.empty());
+                return new Outcome(false, known, Optional.empty(), told);
             }
             clock.pause(left.compareTo(INTERVAL) < 0 ? left : INTERVAL);
         }

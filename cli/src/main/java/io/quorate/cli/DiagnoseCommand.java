@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,10 +12,14 @@ import picocli.CommandLine.Mixin;
         description = {
             "",
             "Asks one node, which answers however stuck it is. The exit status is 0 only if new blocks become final, and"
-                    + " else 1, also while the node catches up on old ones."
+                    + " else 1, also while the node catches up on old ones. If no quorum is connected, it waits some seconds to see whether blocks still come."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 final class DiagnoseCommand implements Callable<Integer> {
+    private static final long PAUSE_MILLIS = 250;
+    /** Longer than a node takes to report that no block becomes final. */
+    private static final int MAX_PAUSES = 60;
+
     private final Terminal terminal;
 
     @Mixin
@@ -29,16 +32,23 @@ final class DiagnoseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         RpcClient client = node.client();
-        JsonNode health = client.call("consensus.health");
-        JsonNode set = client.call("consensus.validators");
-        Diagnosis diagnosis = new Diagnosis(health, set);
+        Diagnosis first = ask(client);
+        Diagnosis diagnosis = first;
+        for (int i = 0; i < MAX_PAUSES && diagnosis.isUnclearSince(first); i++) {
+            Thread.sleep(PAUSE_MILLIS);
+            diagnosis = ask(client);
+        }
         ObjectNode all = CliJson.object();
-        all.set("health", health);
-        all.set("validators", set);
+        all.set("health", diagnosis.health());
+        all.set("validators", diagnosis.set());
         all.put("finalizes", diagnosis.finalizes()).put("advice", diagnosis.advice());
         if (!node.printed(all, terminal)) {
             diagnosis.lines().forEach(terminal::show);
         }
         return diagnosis.finalizes() ? 0 : 1;
+    }
+
+    private static Diagnosis ask(RpcClient client) throws InterruptedException {
+        return new Diagnosis(client.call("consensus.health"), client.call("consensus.validators"));
     }
 }

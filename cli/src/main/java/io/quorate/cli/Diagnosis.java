@@ -31,6 +31,22 @@ record Diagnosis(JsonNode health, JsonNode set) {
         return health.path("finalizing").asBoolean() && !signing().isFault();
     }
 
+    /**
+     * Whether it is too early to tell: the last block is young, but no quorum is connected. The chain may have just halted,
+     * or this node may reach the validators through others. Further blocks decide it; one may have been on its way.
+     */
+    boolean isUnclearSince(Diagnosis first) {
+        return finalizes() && !hasQuorum() && height() < first.height() + 2;
+    }
+
+    private boolean hasQuorum() {
+        return health.path("quorumConnected").asBoolean();
+    }
+
+    private long height() {
+        return health.path("finalizedHeight").asLong();
+    }
+
     private NodeSigning signing() {
         String state = text(health, "signing");
         return Arrays.stream(NodeSigning.values())
@@ -71,7 +87,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         List<String> steps = new ArrayList<>();
         String missing = names(health.path("notConnected"));
-        if (finalizes() && !missing.isEmpty()) {
+        if (finalizes() && !hasQuorum()) {
+            steps.add("nothing, if this node should reach " + missing + " through others; else mend the network");
+        } else if (finalizes() && !missing.isEmpty()) {
             steps.add(
                     "start " + missing
                             + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc)");
@@ -96,7 +114,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "start the other validators; if they run, see that this node can reach one of them: --bootnodes names"
                     + " its address and peer id, and no firewall is between them";
         }
-        if (!health.path("quorumConnected").asBoolean()) {
+        if (!hasQuorum()) {
             return "start " + missing + ", or mend the network between them and this node: "
                     + (health.path("quorumPower").asLong()
                             - health.path("connectedPower").asLong())
@@ -109,8 +127,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
-                + " the same question (--rpc), and read their logs: a quorum is connected, so one of them has a full"
-                + " disk, a wrong clock or another error, or is too slow";
+                + " the same question (--rpc), and read their logs: a quorum is connected, so one of them is far behind,"
+                + " has a full disk, a wrong clock or another error, or is too slow";
     }
 
     List<String> lines() {
@@ -170,7 +188,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             if (reputation < FULL_REPUTATION) {
                 lines.add(
                         "inactive    " + name(validator) + " led too few of its blocks in an epoch, and leads less now"
-                                + " (reputation " + reputation + " of " + FULL_REPUTATION + ")");
+                                + " (reputation " + reputation * 100 / FULL_REPUTATION + "%)");
             }
         }
         lines.add("to do       " + advice());

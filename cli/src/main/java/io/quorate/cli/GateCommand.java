@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         header = "Wait for a decision in a script: the exit status tells its outcome.",
         description = {
             "%nExit status 0: decided for the expected value. 1: decided for another value, or closed without a result."
-                    + " 3: still open at the time-out. 4: the command failed, and its message says why.",
+                    + " 3: no outcome is known at the time-out. 4: the command failed, and its message says why.",
             "A decision that nobody has opened yet is waited for. While no node answers, the command goes on trying.%n"
         },
         sortOptions = false,
@@ -128,8 +128,9 @@ final class GateCommand implements Callable<Integer> {
     private String verdict(DecisionWait.Outcome outcome, boolean approved) {
         String name = Quoted.of(topic);
         if (!outcome.closed()) {
-            return "TIMED OUT: " + name + " is not decided after "
-                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a time-out"));
+            return "TIMED OUT: no outcome of " + name + " is known after "
+                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a time-out"))
+                    + ": " + outcome.reason();
         }
         String proven = chain.isPresent() ? " (proven)" : "";
         if (approved) {

@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.daemon.Signals;
 import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.methods.InstanceKeys;
@@ -60,13 +61,16 @@ final class InspectCommand implements Callable<Integer> {
         if (port < 0 || port > 65_535) {
             throw OperatorException.usage("--rpc-port " + port + ": it is 0 to 65535");
         }
+        CountDownLatch stop = new CountDownLatch(1);
+        Signals.on("TERM", stop::countDown);
+        Signals.on("INT", stop::countDown);
         try (StoppedNode node = StoppedNode.open(chain.genesis(), base.path());
                 RpcServer server = serve(node)) {
             terminal.show(
                     "height " + node.consensus().head().height() + " is the last final block; serving it on http://"
                             + server.address().getAddress().getHostAddress() + ":"
                             + server.address().getPort() + " until Ctrl-C");
-            new CountDownLatch(1).await();
+            stop.await();
             return 0;
         }
     }

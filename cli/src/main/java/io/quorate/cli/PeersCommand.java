@@ -41,7 +41,7 @@ final class PeersCommand extends ClientCommand {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
-        terminal.show(line("validator", "direction", "height", "received", "sent", "faults", "address", "peer id"));
+        terminal.show(line("validator", "direction", "height", "received", "sent", "faults", "peer id", "address"));
         for (JsonNode peer : answer.path("peers")) {
             terminal.show(line(
                     peer.path("validator").asText("-"),
@@ -50,13 +50,13 @@ final class PeersCommand extends ClientCommand {
                     bytes(peer.path("bytesIn").asLong()),
                     bytes(peer.path("bytesOut").asLong()),
                     text(peer, "faultPoints"),
-                    text(peer, "address"),
-                    text(peer, "id")));
+                    text(peer, "id"),
+                    text(peer, "address").replace("/p2p/" + text(peer, "id"), "") + StatusText.silence(peer)));
         }
     }
 
     private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %6s  %-22s %s", (Object[]) parts);
+        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %6s  %-52s %s", (Object[]) parts);
     }
 
     static String bytes(long count) {

@@ -81,7 +81,8 @@ record RpcClient(RpcConnection connection) {
         } catch (RpcErrorException e) {
             // Starts with the ledger's own code if there is one, because the documentation lists those.
             String code = e.data("code").map(word -> word + ": ").orElse("");
-            String line = code + e.getMessage();
+            // No command calls tx.wait, which the node advises.
+            String line = code + String.valueOf(e.getMessage()).replace("ask tx.wait", "see quorate diagnose");
             throw OperatorException.failure(line.startsWith(what + " ") ? line : what + ": " + line, e);
         } catch (IOException e) {
             throw unreachable(e);
@@ -116,7 +117,7 @@ record RpcClient(RpcConnection connection) {
         if (e instanceof HttpTimeoutException) {
             line = "the node at " + where + " does not answer in time";
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
-            line = "no node answers at " + where + ": start one with quorate devnet, or say where with --rpc URL";
+            line = "no node answers at " + where + ": start the node, or say where it runs with --rpc URL";
         } else {
             line = "what answers at " + where + " is no node of ours: " + e.getMessage();
         }

@@ -186,7 +186,9 @@ record SnapshotCommand(Terminal terminal) {
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+            throw OperatorException.failure(
+                    file + " is refused: " + e.getMessage() + "; it is damaged or of another chain, so get it again",
+                    e);
         }
     }
 

@@ -29,6 +29,9 @@ record StatusText(String url, JsonNode all) {
         lines.add("consensus   epoch " + text(state, "epoch") + ", view "
                 + text(state, "view") + ", led by " + member(state.path("leader")) + ", waits for "
                 + text(state, "waitingFor"));
+        if (all.path("health").hasNonNull("reason")) {
+            lines.add("problem     " + text(all.path("health"), "reason"));
+        }
         lines.add("mempool     " + text(state, "pendingTransactions") + " transactions, " + text(state, "pendingBytes")
                 + " bytes");
         lines.add("ledger      " + text(summary, "instances") + " instances, "
@@ -106,7 +109,12 @@ record StatusText(String url, JsonNode all) {
                 text(peer, "direction"),
                 text(peer, "finalizedHeight"),
                 text(peer, "address"),
-                !isSilent(peer) ? "" : ", last heard " + seconds(peer.path("silentMillis")) + " ago")));
+                silence(peer))));
+    }
+
+    /** A remark on a silent peer, to follow its address; empty for other peers. */
+    static String silence(JsonNode peer) {
+        return isSilent(peer) ? ", last heard " + seconds(peer.path("silentMillis")) + " ago" : "";
     }
 
     private static String seconds(JsonNode millis) {

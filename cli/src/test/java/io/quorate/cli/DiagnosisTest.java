@@ -43,7 +43,7 @@ class DiagnosisTest {
                 .containsExactly(
                         "Blocks become final: the newest is 812, 0 s old.",
                         "power       300 of 300 is connected, a quorum is 200",
-                        "inactive    #2 led too few of its blocks in an epoch, and leads less now (reputation 9600 of 10000)",
+                        "inactive    #2 led too few of its blocks in an epoch, and leads less now (reputation 96%)",
                         "to do       nothing");
     }
 
@@ -169,5 +169,20 @@ class DiagnosisTest {
         assertThat(diagnosis().lines())
                 .contains("clock       this machine's is 3.0 s behind those of most validators")
                 .endsWith("to do       synchronise this machine's clock");
+    }
+
+    @Test
+    void aYoungBlockProvesNothingWithoutAQuorumUntilMoreBlocksCome() {
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
+        lose("bob", 100);
+        Diagnosis first = new Diagnosis(health.deepCopy(), set);
+        assertThat(first.isUnclearSince(first)).isTrue();
+
+        health.put("finalizedHeight", 814);
+        assertThat(diagnosis().isUnclearSince(first)).isFalse();
+        assertThat(diagnosis().advice()).contains("through others").doesNotContain("before one more fails");
+
+        health.put("finalizedHeight", 812).put("finalizing", false);
+        assertThat(diagnosis().isUnclearSince(first)).isFalse();
     }
 }

@@ -227,7 +227,7 @@ class MainTest {
 
         assertThat(commandResult.status()).isEqualTo(1);
         assertThat(commandResult.err())
-                .isEqualTo("quorate: no node answers at http://127.0.0.1:1: start one with quorate devnet, or say where"
+                .isEqualTo("quorate: no node answers at http://127.0.0.1:1: start the node, or say where it runs"
                         + " with --rpc URL" + System.lineSeparator());
     }
 

@@ -72,4 +72,11 @@ class StatusTextTest {
         health.put("signing", "WRONG_KEY");
         assertThat(lines().get(0)).contains("a validator without its key");
     }
+
+    @Test
+    void aNodeThatIsNotHealthySaysWhy() {
+        health.put("reason", "this node is left behind at height 1");
+
+        assertThat(lines()).contains("problem     this node is left behind at height 1");
+    }
 }

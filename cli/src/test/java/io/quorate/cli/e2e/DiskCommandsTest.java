@@ -46,6 +46,12 @@ class DiskCommandsTest {
 
             assertThat(out("top --rpc http://127.0.0.1:" + port))
                     .contains("a stopped node", "height 1,", "waits for nothing");
+            assertThat(CommandResult.of("register", "one", "--rpc", "http://127.0.0.1:" + port)
+                            .err())
+                    .contains("STOPPED");
+
+            inspect.requestStop();
+            assertThat(inspect.awaitEnd()).as(inspect.toString()).isZero();
         }
     }
 }

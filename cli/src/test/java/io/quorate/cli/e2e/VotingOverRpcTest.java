@@ -272,7 +272,7 @@ class VotingOverRpcTest {
         assertThat(unopened.err()).isEqualTo("quorate: waiting: nobody has opened \"ship\" yet\n");
         assertThat(open.status()).as(open.toString()).isEqualTo(3);
         assertThat(open.out())
-                .startsWith("TIMED OUT: \"ship\" is not decided after 0s\n")
+                .startsWith("TIMED OUT: no outcome of \"ship\" is known after 0s: \"ship\" is OPEN, votes: 1\n")
                 .containsPattern("vote +gatekeeper +\"no\"");
         assertThat(failed.status()).as(failed.err()).isEqualTo(4);
         assertThat(refused.status()).as(refused.toString()).isEqualTo(1);

@@ -29,15 +29,12 @@ public final class ClockLog {
         long now = nanos.getAsLong();
         logged.values().removeIf(at -> now - at >= INTERVAL_NANOS);
         if (offsets.isOwnWrong() && logged.putIfAbsent("", now) == null) {
-            LOG.warn(
-                    "this machine's clock is {} that of most validators: synchronise it, as blocks have to wait for it",
-                    text(offsets.own()));
+            LOG.warn("this machine's clock is {} that of most validators: synchronise it", text(offsets.own()));
         }
         for (Map.Entry<PublicKey, Duration> wrong : offsets.wrong().entrySet()) {
             if (logged.putIfAbsent(wrong.getKey().toHex(), now) == null) {
                 LOG.warn(
-                        "the clock of {} is {} that of most validators: synchronise that machine's clock, as its blocks"
-                                + " have to wait",
+                        "the clock of {} is {} that of most validators: synchronise that machine's clock",
                         names.of(wrong.getKey()),
                         text(wrong.getValue()));
             }

@@ -30,8 +30,13 @@ import java.util.function.Predicate;
  * execution). Otherwise it is the parent's, and shows only that the proposer's clock is not ahead of it.
  */
 public final class LeaderClocks implements Observer {
-    /** A block that took long to arrive seems to come from a slow clock, so the best of some measurements counts. */
+    /**
+     * A block that took long to arrive seems to come from a slow clock, so the best of some measurements counts. A clock
+     * is slow only if it seems so in all of them.
+     */
     private static final int SAMPLES = 8;
+    /** Blocks that waited in a queue arrive together. So those of one second are one measurement. */
+    private static final long SAMPLE_MILLIS = 1_000;
     /** Fewer measurements may all be of blocks that were sent again after a standstill. */
     private static final int LEAST_SAMPLES = 3;
 
@@ -44,7 +49,13 @@ public final class LeaderClocks implements Observer {
     private final Map<PublicKey, Deque<Sample>> samples = new TreeMap<>();
 
     /** How far a leader's clock was ahead of this one; if that is not exact, it was no further ahead. */
-    private record Sample(long ahead, boolean exact) {}
+    private record Sample(long at, long ahead, boolean exact) {
+        /** The better of two measurements, with the time of this one. */
+        Sample with(Sample later) {
+            boolean better = exact == later.exact ? later.ahead > ahead : later.exact;
+            return better ? new Sample(at, later.ahead, later.exact) : this;
+        }
+    }
 
     /** The limits of how far a clock is ahead of this one. */
     private record Range(long low, long high) {
@@ -132,7 +143,9 @@ public final class LeaderClocks implements Observer {
         PublicKey proposer = set.get().get(block.header().proposer()).key();
         if (!self.test(proposer)) {
             Deque<Sample> last = samples.computeIfAbsent(proposer, unused -> new ArrayDeque<>());
-            last.addLast(new Sample(time - now, time > parent));
+            Sample sample = new Sample(now, time - now, time > parent);
+            boolean together = !last.isEmpty() && Math.abs(now - last.getLast().at()) < SAMPLE_MILLIS;
+            last.addLast(together ? last.removeLast().with(sample) : sample);
             if (last.size() > SAMPLES) {
                 last.removeFirst();
             }
@@ -143,8 +156,9 @@ public final class LeaderClocks implements Observer {
     public synchronized Offsets offsets() {
         Map<PublicKey, Range> clocks = new TreeMap<>();
         samples.forEach((validator, last) -> {
-            if (last.size() >= LEAST_SAMPLES) {
-                clocks.put(validator, Range.of(last));
+            Range clock = Range.of(last);
+            if (last.size() >= (clock.aheadOf(0) < -Range.TOLERANCE ? SAMPLES : LEAST_SAMPLES)) {
+                clocks.put(validator, clock);
             }
         });
         long majority = majority(clocks.values());

@@ -274,6 +274,9 @@ final class Wiring {
                 if (present.head()
                         .filter(head -> head.block().height().isAfter(Height.ZERO))
                         .isPresent()) {
+                    LOG.info(
+                            "no snapshot is fetched, as {} has blocks: to fetch one, move that directory away",
+                            base.database());
                     return present;
                 }
                 present.close();

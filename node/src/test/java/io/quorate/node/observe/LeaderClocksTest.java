@@ -144,4 +144,18 @@ class LeaderClocksTest {
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("the clock of dave is 5.0 s ahead of that of most validators"));
     }
+
+    /** A node that starts or was paused reads old proposals. */
+    @Test
+    void blocksThatWaitedInAQueueMakeNoClockSlow() {
+        long read = BEGIN + 42_000;
+        LeaderClocks clocks =
+                new LeaderClocks(epoch -> Optional.of(SET), key -> false, () -> Instant.ofEpochMilli(read));
+        for (int view = 0; view < 40; view++) {
+            propose(clocks, view % 4, 0);
+
+            assertThat(wrong(clocks)).isEmpty();
+            assertThat(clocks.offsets().isOwnWrong()).isFalse();
+        }
+    }
 }

@@ -172,7 +172,7 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     private void ask(ChannelHandlerContext ctx, int pause) {
         boolean sent = send(ctx, local -> question());
         if (!sent) {
-            warn("no network interface takes multicast");
+            warn("nothing can be sent: no network interface takes multicast, or a firewall forbids it");
         }
         int next = sent ? Math.min(2 * pause, LONGEST_PAUSE_MS) : pause;
         ctx.executor().schedule(() -> ask(ctx, next), pause / 2 + random.nextInt(pause), TimeUnit.MILLISECONDS);

@@ -7,6 +7,7 @@ import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
+import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
@@ -56,6 +57,11 @@ final class RegisterMethods {
             }
             return CompletableFuture.completedFuture(new RpcAnswer.Result<>(
                     new Registered(true, known.publicKey(), known.height(), known.transaction())));
+        }
+        if (node.signing() == NodeSigning.STOPPED) {
+            throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node " + NodeSigning.STOPPED.text())
+                    .with("code", NodeSigning.STOPPED.name())
+                    .asException();
         }
         Signer signer = key.orElseThrow(
                 () -> RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node holds as many instance keys as it may")

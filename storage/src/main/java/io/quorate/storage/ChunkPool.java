@@ -26,8 +26,18 @@ final class ChunkPool {
         if (bytes > CHUNK_BYTES || (free.isEmpty() && unallocated <= 0)) {
             return ByteBuffer.allocate(Math.max(bytes, CHUNK_BYTES));
         }
-        unallocated -= free.isEmpty() ? CHUNK_BYTES : 0;
-        return free.isEmpty() ? ByteBuffer.allocateDirect(CHUNK_BYTES) : free.pop();
+        return free.isEmpty() ? allocate() : free.pop();
+    }
+
+    private ByteBuffer allocate() {
+        unallocated -= CHUNK_BYTES;
+        try {
+            return ByteBuffer.allocateDirect(CHUNK_BYTES);
+        } catch (OutOfMemoryError takenByTheNetwork) {
+            // Strangers may cause this, so it must not stop the node. Each further try would wait for a collection.
+            unallocated = 0;
+            return ByteBuffer.allocate(CHUNK_BYTES);
+        }
     }
 
     synchronized void giveBack(ByteBuffer chunk) {

@@ -129,7 +129,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         pending.clear();
         Segment old = segment;
         try {
-            Segment fresh = Segment.begin(nextFile(), files.header(old.header(), limits));
+            Segment fresh = old.beginNext(nextFile(), files.header(old.header(), limits));
             for (Entry entry : live) {
                 pending.add(entry);
                 if (pending.isFull()) {

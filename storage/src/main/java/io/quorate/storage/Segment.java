@@ -15,16 +15,27 @@ import java.nio.ByteBuffer;
 final class Segment {
     private static final int BUFFER_BYTES = 256 * 1024;
 
+    /** A running journal allocates nothing outside the heap, because the network may have used that memory up. */
+    private static final ByteBuffer ZEROS =
+            ByteBuffer.allocateDirect(BUFFER_BYTES).asReadOnlyBuffer();
+
     private final JournalDirectory.Handle file;
     private final SegmentHeader header;
     private final Sector sectors;
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+    private final ByteBuffer buffer;
     private final Object extending = new Object();
     private volatile long zeroedTo;
     private long end;
     private long nextBatch;
 
-    private Segment(JournalDirectory.Handle file, SegmentHeader header, long zeroedTo, long end, long nextBatch) {
+    private Segment(
+            JournalDirectory.Handle file,
+            SegmentHeader header,
+            long zeroedTo,
+            long end,
+            long nextBatch,
+            ByteBuffer buffer) {
+        this.buffer = buffer;
         this.file = file;
         this.header = header;
         this.sectors = new Sector(header);
@@ -34,7 +45,7 @@ final class Segment {
     }
 
     static void zero(JournalDirectory.Handle file, long from, long to) throws IOException {
-        ByteBuffer zeros = ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, to - from));
+        ByteBuffer zeros = ZEROS.duplicate();
         for (long at = from; at < to; at += zeros.limit()) {
             zeros.clear().limit((int) Math.min(zeros.capacity(), to - at));
             file.write(zeros, at);
@@ -44,8 +55,18 @@ final class Segment {
 
     /** Starts a new segment in a file of zeros. Durable after the next {@link #force}. */
     static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header) throws IOException {
+        return begin(zeros, header, ByteBuffer.allocateDirect(BUFFER_BYTES));
+    }
+
+    private static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header, ByteBuffer buffer)
+            throws IOException {
         zeros.write(header.encode(), 0);
-        return new Segment(zeros, header, header.initialLength(), SegmentHeader.BYTES, 1);
+        return new Segment(zeros, header, header.initialLength(), SegmentHeader.BYTES, 1, buffer);
+    }
+
+    /** Starts the segment that follows this one, and takes over its buffer. */
+    Segment beginNext(JournalDirectory.Handle zeros, SegmentHeader next) throws IOException {
+        return begin(zeros, next, buffer);
     }
 
     static SegmentHeader header(JournalDirectory.Handle file) throws IOException, Damage {
@@ -74,7 +95,8 @@ final class Segment {
     static Segment open(JournalDirectory.Handle file, SegmentHeader header, SegmentReader.Batches batches)
             throws IOException, Damage {
         SegmentReader.Extent extent = new SegmentReader(file, header).read(batches);
-        Segment segment = new Segment(file, header, file.size(), extent.end(), extent.nextBatch());
+        Segment segment = new Segment(
+                file, header, file.size(), extent.end(), extent.nextBatch(), ByteBuffer.allocateDirect(BUFFER_BYTES));
         if (extent.tornTo() > extent.end()) {
             zero(file, extent.end(), extent.tornTo());
         }

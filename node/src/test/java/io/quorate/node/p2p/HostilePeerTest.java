@@ -261,7 +261,7 @@ class HostilePeerTest {
             List<List<byte[]>> cases = List.of(
                     List.of(begin(Priority.BULK, Integer.MAX_VALUE, deliver)), // over the kind's limit
                     List.of(begin(Priority.BULK, 100, propose)), // in the wrong lane
-                    List.of(begin(Priority.VOTES, 100, deliver)), // in no lane
+                    List.of(begin(Priority.VOTES, 100, deliver)), // in the lane of votes
                     List.of(
                             begin(Priority.BULK, 100_000, deliver),
                             begin(Priority.BULK, 100_000, deliver)), // a second message before the first is complete

@@ -1,6 +1,7 @@
 package io.quorate.node.p2p.connection;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.quorate.node.p2p.discovery.PeerRecord;
@@ -13,11 +14,16 @@ import java.util.List;
  * Splits the byte stream into frames. Rejects a frame that is over the limit of its kind as soon as its header arrives
  * (network.md, Defence), and allocates memory only for received bytes. Until {@link #open()} it accepts only the small
  * frames of the handshake.
+ *
+ * <p>A message frame may hold a certificate of megabytes. The decoder passes it on in chunks while it arrives, so that
+ * it counts as one of the {@link PartialMessages}, and no connection holds more than a chunk outside the heap.
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
     private final MessageCodec codec;
     private boolean open;
     private boolean failed;
+    /** Bytes of a long message frame that are not passed on yet. */
+    private int remaining;
 
     public FrameDecoder(MessageCodec codec) {
         this.codec = codec;
@@ -32,6 +38,12 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         if (failed) {
             in.skipBytes(in.readableBytes());
+            return;
+        }
+        if (remaining > 0) {
+            if (in.readableBytes() >= Math.min(remaining, Frame.CHUNK_BYTES)) {
+                out.add(chunk(FrameKind.MORE, in));
+            }
             return;
         }
         try {
@@ -59,16 +71,33 @@ public final class FrameDecoder extends ByteToMessageDecoder {
                 throw new IllegalArgumentException(
                         "a " + kind + " frame of " + content + " bytes; at most " + limit + " may be sent");
             }
-            if (in.readableBytes() < Frame.HEADER_BYTES + content) {
+            boolean inChunks = kind == FrameKind.MESSAGE && content > Frame.CHUNK_BYTES;
+            if (in.readableBytes() < Frame.HEADER_BYTES + (inChunks ? Frame.CHUNK_BYTES : content)) {
                 return;
             }
             in.skipBytes(Frame.HEADER_BYTES);
-            out.add(new Frame(kind, in.readRetainedSlice(Math.toIntExact(content))));
+            if (inChunks) {
+                remaining = Math.toIntExact(content);
+                out.add(chunk(FrameKind.BEGIN, in));
+            } else {
+                out.add(new Frame(kind, in.readRetainedSlice(Math.toIntExact(content))));
+            }
         } catch (IllegalArgumentException e) {
             failed = true;
             in.skipBytes(in.readableBytes());
             throw new PeerFaultException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The next part of a long message frame, as the chunk that a peer would send in the lane of votes. */
+    private Frame chunk(FrameKind kind, ByteBuf in) {
+        int size = Math.min(remaining, Frame.CHUNK_BYTES);
+        ByteBuf content = Unpooled.buffer(1 + Integer.BYTES + size).writeByte(Priority.VOTES.code());
+        if (kind == FrameKind.BEGIN) {
+            content.writeInt(remaining);
+        }
+        remaining -= size;
+        return new Frame(kind, content.writeBytes(in, size));
     }
 
     private long limit(FrameKind kind, ByteBuf in, int contentIndex) {

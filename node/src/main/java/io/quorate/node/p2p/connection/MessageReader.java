@@ -3,6 +3,8 @@ package io.quorate.node.p2p.connection;
 import io.netty.buffer.ByteBuf;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.types.Message;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -11,8 +13,7 @@ import java.util.function.BooleanSupplier;
 public final class MessageReader {
     private final MessageCodec codec;
     private final Traffic traffic;
-    private final Reassembly proposals;
-    private final Reassembly bulk;
+    private final Map<Integer, Reassembly> lanes = new HashMap<>();
 
     /** A message, and the length of its encoding. */
     public record Received(Message message, int bytes) {}
@@ -26,8 +27,9 @@ public final class MessageReader {
             Executor eventLoop) {
         this.codec = codec;
         this.traffic = traffic;
-        this.proposals = new Reassembly(codec, Priority.PROPOSALS, partial, stranger, eventLoop);
-        this.bulk = new Reassembly(codec, Priority.BULK, partial, stranger, eventLoop);
+        for (Priority priority : Priority.values()) {
+            lanes.put(priority.code(), new Reassembly(codec, priority, partial, stranger, eventLoop));
+        }
     }
 
     /**
@@ -48,12 +50,7 @@ public final class MessageReader {
 
     private Reassembly lane(ByteBuf content) {
         int lane = content.isReadable() ? content.readUnsignedByte() : -1;
-        if (lane == Priority.PROPOSALS.code()) {
-            return proposals;
-        } else if (lane == Priority.BULK.code()) {
-            return bulk;
-        }
-        throw new IllegalArgumentException("no lane " + lane);
+        return Optional.ofNullable(lanes.get(lane)).orElseThrow(() -> new IllegalArgumentException("no lane " + lane));
     }
 
     private Received decode(byte[] bytes) {
@@ -64,7 +61,6 @@ public final class MessageReader {
 
     /** Releases the partly received messages. */
     public void close() {
-        proposals.close();
-        bulk.close();
+        lanes.values().forEach(Reassembly::close);
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * Each validator accepts an equal part of that, and passes it to the others. Thread-safe.
  *
  * @param validators the number of validators
- * @param known whether a transaction was received before; it does not count again
+ * @param known whether a transaction was received before; then it costs little
  */
 public record StrangerPace(IntSupplier validators, Predicate<Transaction> known) {
     /** Bytes per second: 11 GB a day. */
@@ -34,6 +34,12 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
      * electors, or has the maximum size and there are more than 13 validators; then the rate is higher.
      */
     static final int MAX_SECONDS = 10;
+
+    /**
+     * A validator takes this many times {@link #RATE} of known transactions. They add nothing to the chain, but the
+     * replica checks each copy of one that it has refused against the state.
+     */
+    private static final int KNOWN_FACTOR = 8;
 
     /** This validator's part of the rate and of the burst. */
     PacedQueue.Pace ofOneValidator() {
@@ -60,22 +66,25 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
         return parts;
     }
 
-    /** The price of transactions, in bytes. Ask before they are verified: then all of them are known, and cost nothing. */
+    /** The price of transactions, in bytes. Ask before they are verified: then all of them are known, and cost little. */
     double price(List<Transaction> transactions) {
-        long bytes = transactions.stream()
-                .filter(known.negate())
-                .mapToLong(StrangerPace::price)
+        return price(transactions, rate() / (KNOWN_FACTOR * RATE));
+    }
+
+    private double price(List<Transaction> transactions, double partIfKnown) {
+        double bytes = transactions.stream()
+                .mapToDouble(transaction -> (double) price(transaction) * (known.test(transaction) ? partIfKnown : 1))
                 .sum();
-        return Math.min((double) bytes, MAX_SECONDS * rate());
+        return Math.min(bytes, MAX_SECONDS * rate());
     }
 
     /**
      * Verifies transactions, and returns what they cost. If they are not accepted, those that have become known still
-     * cost their price, as they are free from now on.
+     * cost their price, as they are cheap from now on.
      */
     double cost(List<Transaction> transactions, BooleanSupplier accept) {
         double due = price(transactions);
-        return accept.getAsBoolean() ? due : Math.max(0, due - price(transactions));
+        return accept.getAsBoolean() ? due : Math.max(0, due - price(transactions, 0));
     }
 
     /** The price of one transaction, in bytes. */

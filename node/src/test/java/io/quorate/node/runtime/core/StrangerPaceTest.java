@@ -1,6 +1,7 @@
 package io.quorate.node.runtime.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
@@ -80,6 +81,18 @@ class StrangerPaceTest {
                 "d", new DecisionRules(thousand, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()));
 
         assertThat(pace.price(List.of(transaction(1, open.encode())))).isGreaterThan(64_000);
+    }
+
+    /** A transaction that the pool refuses is known, and each copy of it makes the replica read the state again. */
+    @Test
+    void copiesOfKnownTransactionsHaveALimitedRate() {
+        StrangerPace remembering = new StrangerPace(() -> 4, known -> true);
+        List<Transaction> copy = List.of(transaction(1));
+
+        double copiesASecond =
+                remembering.ofOneValidator().perSecond().getAsDouble() / remembering.cost(copy, () -> true);
+
+        assertThat(copiesASecond * (double) StrangerPace.price(copy.get(0))).isCloseTo(1 << 20, within(1.0));
     }
 
     @Test

@@ -90,9 +90,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (finalizes() && !hasQuorum()) {
             steps.add("nothing, if this node should reach " + missing + " through others; else mend the network");
         } else if (finalizes() && !missing.isEmpty()) {
-            steps.add(
-                    "start " + missing
-                            + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc)");
+            steps.add("start " + missing
+                    + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
+                    + " and give it --public-addr if it is behind a port mapping");
         } else if (!finalizes()) {
             steps.add(cure(missing));
         }

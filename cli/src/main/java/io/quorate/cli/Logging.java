@@ -57,6 +57,8 @@ final class Logging {
         levels.put(Logger.ROOT_LOGGER_NAME, Level.WARN);
         // It warns of each peer that reads nothing, so strangers could fill the log.
         levels.put("io.netty.handler.ssl", Level.ERROR);
+        // It warns on machines without a network card, though random bytes serve it as well.
+        levels.put("io.netty.util.internal.MacAddressUtil", Level.ERROR);
         levels.put("io.quorate", Level.toLevel(config.level()));
         levels.put("quorate", Level.toLevel(config.level()));
         config.targets().forEach((target, text) -> {

@@ -74,7 +74,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().advice())
                 .isEqualTo(
-                        "start bob again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc)");
+                        "start bob again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
+                                + " and give it --public-addr if it is behind a port mapping");
     }
 
     @Test

@@ -29,8 +29,15 @@ public final class FileErrors {
         try {
             return work.run();
         } catch (IOException e) {
-            throw OperatorException.failure(failure + ": " + reason(e), e);
+            throw OperatorException.failure(failure + ": " + reason(e) + advice(e), e);
         }
+    }
+
+    private static String advice(IOException failure) {
+        if (failure instanceof AccessDeniedException) {
+            return ": give this user access, or name another path";
+        }
+        return failure instanceof CharacterCodingException ? ": save it as UTF-8" : "";
     }
 
     /**

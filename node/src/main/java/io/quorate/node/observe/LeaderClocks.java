@@ -48,6 +48,8 @@ public final class LeaderClocks implements Observer {
     private final Map<BlockId, Long> times = BoundedMap.ofNewest(BLOCKS);
     private final Map<PublicKey, Deque<Sample>> samples = new TreeMap<>();
 
+    private int validators;
+
     /** How far a leader's clock was ahead of this one; if that is not exact, it was no further ahead. */
     private record Sample(long at, long ahead, boolean exact) {
         /** The better of two measurements, with the time of this one. */
@@ -139,6 +141,7 @@ public final class LeaderClocks implements Observer {
         if (!isNew || parent == null || set.isEmpty()) {
             return;
         }
+        validators = set.get().size();
         samples.keySet().removeIf(key -> set.get().indexOf(key).isEmpty());
         PublicKey proposer = set.get().get(block.header().proposer()).key();
         if (!self.test(proposer)) {
@@ -161,6 +164,10 @@ public final class LeaderClocks implements Observer {
                 clocks.put(validator, clock);
             }
         });
+        if (2 * (clocks.size() + 1) <= validators) {
+            // Too few to tell a wrong clock of this machine from one of another.
+            return Offsets.NONE;
+        }
         long majority = majority(clocks.values());
         Map<PublicKey, Duration> others = new TreeMap<>();
         clocks.forEach((validator, clock) -> others.put(validator, Duration.ofMillis(clock.aheadOf(majority))));

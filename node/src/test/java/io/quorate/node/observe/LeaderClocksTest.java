@@ -158,4 +158,18 @@ class LeaderClocksTest {
             assertThat(clocks.offsets().isOwnWrong()).isFalse();
         }
     }
+
+    @Test
+    void aMachineWithAFastClockBlamesNobodyElseAtAnyTime() {
+        LeaderClocks clocks = new LeaderClocks(
+                epoch -> Optional.of(SET),
+                SET.get(new ValidatorIndex(3)).key()::equals,
+                () -> Instant.ofEpochMilli(millis + 5_000));
+        for (int view = 0; view < 60; view++) {
+            propose(clocks, view % 3, 0);
+
+            assertThat(wrong(clocks)).isEmpty();
+        }
+        assertThat(clocks.offsets().isOwnWrong()).isTrue();
+    }
 }

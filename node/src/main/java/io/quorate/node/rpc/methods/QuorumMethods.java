@@ -94,7 +94,7 @@ final class QuorumMethods {
             @Doc("height of the highest final block") Height finalizedHeight,
             @Doc("its block time") BlockTime finalizedTimeMillis,
 
-            @Doc("time since then by this machine's clock, at least 0")
+            @Doc("time since then by most validators' clocks, at least 0")
             long sinceFinalizedMillis,
 
             @Doc("views entered since the last finality") long viewsSinceFinality,
@@ -175,7 +175,11 @@ final class QuorumMethods {
                 WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.head().time(),
-                Math.max(0, clock.millis() - snapshot.head().time().millis()),
+                Math.max(
+                        0,
+                        clock.millis()
+                                - clocks.own().toMillis()
+                                - snapshot.head().time().millis()),
                 Math.max(0, views),
                 peers.size(),
                 set.total(),

@@ -88,20 +88,19 @@ final class Restoration implements AutoCloseable {
     }
 
     /**
-     * Chooses the snapshot to restore. If it is another than before, what was received is deleted.
+     * Chooses the snapshot to restore. If it is of another block than before, what was received is deleted.
      *
      * @param offer without a {@link #problem}
      */
     void choose(Offer offer) {
-        if (current.filter(before -> before.header().equals(offer.header())).isPresent()) {
-            return;
-        }
-        if (current.isPresent()) {
-            discard();
-            restorer = StoreRestorer.open(base, genesis.chain());
+        if (current.filter(before -> before.header().equals(offer.header())).isEmpty()) {
+            if (current.isPresent()) {
+                discard();
+                restorer = StoreRestorer.open(base, genesis.chain());
+            }
+            missing = StateAudit.MISSING_AT_START;
         }
         current = Optional.of(offer);
-        missing = StateAudit.MISSING_AT_START;
         restorer.put(StateChanges.NONE, progress());
     }
 
@@ -138,12 +137,17 @@ final class Restoration implements AutoCloseable {
         return restorer.last(range.from(), range.to());
     }
 
-    /** Computes the rest of the complete state, and makes it the store of the base path. Then this object is closed. */
+    /**
+     * Computes the rest of the complete state, and makes it the store of the base path. Then this object is closed.
+     *
+     * @throws IllegalArgumentException if the offer does not fit the state; then another one may be chosen
+     */
     void finish() {
         Offer offer = current.orElseThrow();
-        derive(restorer, progress());
         Commit first = GenesisBlock.of(genesis, ledger);
-        restorer.finish(new StoreRestorer.Beginning(first, offer.block(), epoch(offer, first), offer.path()));
+        EpochStart epoch = epoch(offer, first);
+        derive(restorer, progress());
+        restorer.finish(new StoreRestorer.Beginning(first, offer.block(), epoch, offer.path()));
     }
 
     /** Computes the derived entries of a state that has all proven ones. */

@@ -102,8 +102,8 @@ public final class SnapshotSync {
 
     private record Received(PeerId peer, SnapshotMessage message) {}
 
-    /** A snapshot, and the peers that offer it. */
-    private record Candidate(Offer offer, Set<PeerId> peers) {}
+    /** A snapshot as one peer offered it, and all peers that offer one of the same block. */
+    private record Candidate(Offer offer, PeerId author, Set<PeerId> peers) {}
 
     /** A range that is being fetched. The next key to ask for is {@code from}. */
     private record Asked(StateRange range, long since) {}
@@ -154,8 +154,12 @@ public final class SnapshotSync {
 
     /** Fetches a snapshot and finishes the restoration; false if there is none. */
     boolean run() throws InterruptedException {
-        for (int round = 0; round < ROUNDS && choose(); round++) {
-            BlockHeader header = restoration.current().orElseThrow().header();
+        for (int round = 0; round < ROUNDS; round++) {
+            Optional<Candidate> chosen = choose();
+            if (chosen.isEmpty()) {
+                break;
+            }
+            BlockHeader header = chosen.get().offer().header();
             LOG.info("fetching the state of block {} from {} peers", header.height(), servers.size());
             gap = false;
             fetch(servers);
@@ -164,25 +168,33 @@ public final class SnapshotSync {
                     fetchAlone(peer);
                 }
             }
-            if (restoration.isComplete()) {
-                return finish(header);
+            if (!restoration.isComplete()) {
+                tried.add(header);
+                LOG.warn("no peer sends the whole state of block {}: looking for another snapshot", header.height());
+            } else if (finish(chosen.get())) {
+                return true;
             }
-            tried.add(header);
-            LOG.warn("no peer sends the whole state of block {}: looking for another snapshot", header.height());
         }
         LOG.warn("no peer offers a whole snapshot");
         return false;
     }
 
-    private boolean finish(BlockHeader header) {
+    /** False if the offer was false. The state stays, for the offer of another peer. */
+    private boolean finish(Candidate chosen) {
         expected.clear();
         received.clear();
         try {
             restoration.finish();
-            LOG.info("the state of block {} is complete and matches its root", header.height());
+            LOG.info(
+                    "the state of block {} is complete and matches its root",
+                    chosen.offer().header().height());
             return true;
         } catch (IllegalArgumentException e) {
-            LOG.warn("{}", e.getMessage());
+            LOG.warn(
+                    "{}: asking other peers than {}",
+                    e.getMessage(),
+                    chosen.author().shortText());
+            failed.add(chosen.author());
             return false;
         }
     }
@@ -209,7 +221,7 @@ public final class SnapshotSync {
      * Asks all peers for their newest snapshots, and chooses one: if possible one that was not tried, of a peer that the
      * operator named, of a peer that has kept its word, and the newest.
      */
-    private boolean choose() throws InterruptedException {
+    private Optional<Candidate> choose() throws InterruptedException {
         long end = System.nanoTime() + SEARCH.toNanos();
         long decide = end;
         long query = System.nanoTime();
@@ -229,8 +241,14 @@ public final class SnapshotSync {
                 without.add(next.peer());
             } else if (next != null && content instanceof Offer offer && isProven(next.peer(), offer)) {
                 decide = candidates.isEmpty() ? System.nanoTime() + SECOND.toNanos() : decide;
+                // Parts of an offer are checked only against the whole state. So that of a named peer is preferred.
                 candidates
-                        .computeIfAbsent(offer.header(), none -> new Candidate(offer, new HashSet<>()))
+                        .merge(
+                                offer.header(),
+                                new Candidate(offer, next.peer(), new HashSet<>()),
+                                (first, later) -> named.test(later.author())
+                                        ? new Candidate(later.offer(), later.author(), first.peers())
+                                        : first)
                         .peers()
                         .add(next.peer());
             }
@@ -244,16 +262,16 @@ public final class SnapshotSync {
                             .thenComparing(each -> !unreliable.containsAll(each.peers()))
                             .thenComparing(each -> each.offer().header().height()));
             if (best.isEmpty() && late && without.containsAll(peers())) {
-                return false;
+                return Optional.empty();
             }
             if (best.isPresent()) {
                 servers.clear();
                 servers.addAll(best.get().peers());
                 restoration.choose(best.get().offer());
-                return true;
+                return best;
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private boolean isProven(PeerId peer, Offer offer) {

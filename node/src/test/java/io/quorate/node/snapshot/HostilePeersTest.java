@@ -2,7 +2,9 @@ package io.quorate.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.config.Chains;
 import io.quorate.node.snapshot.SnapshotContent.None;
+import io.quorate.node.snapshot.SnapshotContent.Offer;
 import io.quorate.node.snapshot.SnapshotContent.Part;
 import io.quorate.node.snapshot.SnapshotContent.Query;
 import io.quorate.node.snapshot.SnapshotContent.Request;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** network.md, Snapshots: whatever some peers send, an honest one is enough, and is not banned. */
 class HostilePeersTest {
@@ -32,8 +36,10 @@ class HostilePeersTest {
     private final SnapshotSample sample = new SnapshotSample();
     private final List<PeerId> penalized = new ArrayList<>();
     private final List<SnapshotContent> sent = new ArrayList<>();
-    /** Height of the snapshot that the hostile peer offers. */
-    private Height offered = SnapshotSample.HEIGHT;
+    /** What the hostile peer offers. It answers first. */
+    private Offer offered = sample.offer();
+
+    private boolean honestIsNamed = true;
 
     /** Answers at once. */
     private final class Peers implements Network {
@@ -42,14 +48,15 @@ class HostilePeersTest {
 
         Peers(Restoration restoration, Function<Request, SnapshotContent> hostile) {
             this.hostile = hostile;
-            sync = new SnapshotSync(restoration, this, () -> List.of(HOSTILE, HONEST), HONEST::equals);
+            sync = new SnapshotSync(
+                    restoration, this, () -> List.of(HOSTILE, HONEST), peer -> honestIsNamed && peer.equals(HONEST));
         }
 
         @Override
         public void send(PeerId peer, Message message) {
             SnapshotContent question = SnapshotContent.decode(((SnapshotMessage) message).content());
             sent.add(question);
-            SnapshotContent answer = peer.equals(HOSTILE) ? sample.offer(offered) : sample.offer();
+            SnapshotContent answer = peer.equals(HOSTILE) ? offered : sample.offer();
             if (question instanceof Request request) {
                 answer = peer.equals(HOSTILE) ? hostile.apply(request) : part(request);
             }
@@ -108,17 +115,33 @@ class HostilePeersTest {
         });
     }
 
+    /** Only the whole state shows which validators are the right ones. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOfferWithFalseValidatorsDoesNotSpoilTheSameSnapshotOfOthers(boolean named) throws InterruptedException {
+        honestIsNamed = named;
+        offered =
+                new Offer(offered.path(), offered.block(), Chains.load("local4").validators());
+        assertThat(offered.set()).isNotEqualTo(sample.offer().set());
+
+        try (BasePath base = BasePath.open(directory);
+                Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
+            assertThat(new Peers(restoration, this::part).sync.run()).isTrue();
+        }
+        assertThat(penalized).doesNotContain(HONEST);
+    }
+
     /** Anybody can show the header of a certified block. */
     @Test
     void aStrangerThatOffersTheNewestSnapshotAndHasNoneIsNotPreferred() throws InterruptedException {
-        offered = SnapshotSample.HEIGHT.next();
+        offered = sample.offer(SnapshotSample.HEIGHT.next());
         try (BasePath base = BasePath.open(directory);
                 Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
             assertThat(new Peers(restoration, request -> new None(request.height())).sync.run())
                     .isTrue();
             assertThat(sent)
                     .noneMatch(question -> question instanceof Request request
-                            && request.height().equals(offered));
+                            && request.height().equals(offered.header().height()));
         }
     }
 

@@ -3,6 +3,9 @@ package io.quorate.node.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetric;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.quorate.node.http.PortTakenException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,6 +45,25 @@ class MetricsServerTest {
         try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n")) {
             assertThat(statusLine(server, "localhost:9615")).isEqualTo("HTTP/1.1 200 OK");
             assertThat(statusLine(server, "evil.example")).isEqualTo("HTTP/1.1 403 Forbidden");
+        }
+    }
+
+    /** threat-model.md, A client: in a pool, short unread answers would keep the memory of long ones that have ended. */
+    @Test
+    void anUnreadAnswerTakesNothingFromThePoolOfBuffers() throws Exception {
+        int length = 16 << 20;
+        ByteBufAllocatorMetric pool = ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric();
+        long before = pool.usedDirectMemory();
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "#".repeat(length));
+                Socket socket = new Socket()) {
+            socket.setReceiveBufferSize(4_096);
+            socket.setSoTimeout(30_000);
+            socket.connect(server.address());
+            socket.getOutputStream()
+                    .write("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+
+            assertThat(pool.usedDirectMemory() - before).isLessThan(length);
         }
     }
 

@@ -79,8 +79,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return KeyCheck.ADVICE;
         }
         if (signing() == NodeSigning.SILENCED) {
-            return "find the other node with this validator's key and stop it for good; then stop this one, run 'quorate key"
-                    + " protection resume', and start it again; without that it signs again in the next epoch";
+            return "two nodes have this validator's key: stop the wrong one for good. If this one is the right one, then stop it"
+                    + " too, run 'quorate key protection resume', and start it again; without that it signs again in the next epoch";
         }
         if (catchesUp()) {
             return "wait: it is catching up, and joins in by itself";

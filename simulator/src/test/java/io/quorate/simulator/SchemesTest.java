@@ -50,9 +50,10 @@ class SchemesTest {
     void forensicsNamesTheTwinsOfAFork(String scheme) {
         assumeTrue(scheme.equals("ml-dsa-65") || ALL.equals(System.getProperty("schemes")), "run with -Dschemes=all");
 
-        // Simulated signatures find a likely scenario faster.
-        assertThat(TooManyLiars.forks()
-                        .filter(scenario -> fork(scenario).isPresent())
+        // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
+        Stream<Scenario> likely =
+                TooManyLiars.forks().filter(scenario -> fork(scenario).isPresent());
+        assertThat(Stream.concat(likely, TooManyLiars.forks())
                         .flatMap(scenario -> fork(scenario.withScheme(scheme)).stream())
                         .findFirst())
                 .hasValueSatisfying(report -> assertThat(report.namesAThird()).isTrue());

@@ -564,6 +564,8 @@ public final class Replica implements Ingress.Knowledge {
     private void onTick() {
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
         requests.onTick();
+        // consensus.md, Fetch: the fetcher gives up, and a replica of an old epoch may get no other input
+        consensus.onTimer(new Timer.Tick());
         ConsensusState state = consensus.state();
         statusSent = !statusSent;
         if (statusSent) {

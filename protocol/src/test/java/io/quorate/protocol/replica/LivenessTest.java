@@ -245,4 +245,21 @@ class LivenessTest {
             return log.refuse(state, time, evidence);
         }
     }
+
+    /** consensus.md, Fetch. Soak seed 5001129: the others were epochs ahead, so none of their messages counted. */
+    @Test
+    void aFinalBlockIsAskedForAgainAfterAllRequestsWereLost() {
+        TestChain four = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+        Solo behind = new Solo(four, 0).start();
+        Block block = four.block(four.root, 1, 100);
+        behind.certify(Solo.finalizes(1, 0, block), 1, 2, 3);
+        while (behind.armed.stream().anyMatch(Timer.Fetch.class::isInstance)) {
+            behind.fire(Timer.Fetch.class);
+        }
+        behind.sent.clear();
+
+        behind.fire(Timer.Tick.class).fire(Timer.Fetch.class);
+
+        assertThat(behind.sent(Message.BlockRequest.class)).contains(new Message.BlockRequest(block.id()));
+    }
 }

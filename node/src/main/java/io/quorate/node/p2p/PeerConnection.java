@@ -300,7 +300,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
-        if (closing) {
+        // Once the peer counts as disconnected, nobody would release what its messages take.
+        if (closing || environment.peerTable().find(id).isEmpty()) {
             return;
         }
         heardNanos = System.nanoTime();

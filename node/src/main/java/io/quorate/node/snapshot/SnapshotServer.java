@@ -186,7 +186,8 @@ public final class SnapshotServer implements AutoCloseable {
     public void received(PeerId peer, SnapshotMessage message) {
         if (message.content().length > MAX_REQUEST_BYTES) {
             network.penalize(peer, PeerFault.UNREQUESTED, "a part of a snapshot that nobody asked for");
-        } else {
+        } else if (thread.getQueue().size() < (trusted.test(peer) ? QUEUED - MOST : QUEUED / 2)) {
+            // Strangers leave room for validators, and all leave room for new snapshots.
             run(() -> answer(peer, message));
         }
     }

@@ -3,7 +3,9 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameDecoder;
+import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.protocol.codec.Limits;
@@ -42,6 +44,20 @@ class ClosedConnectionTest {
         close(channel);
 
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(NO_TIMER);
+    }
+
+    /** A replaced connection outlives its successor by a second. Nobody would release what its messages take. */
+    @Test
+    void nothingIsReadFromAPeerThatCountsAsDisconnected() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        PeerConnection connection = connection(channel);
+        FrameDecoder decoder = new FrameDecoder(MessageCodec.within(Limits.WIDEST));
+        decoder.open();
+        channel.pipeline().addLast(decoder, connection);
+
+        channel.writeInbound(Frame.encode(channel.alloc(), FrameKind.PING, new byte[0]));
+
+        assertThat(connection.info().bytesIn()).isZero();
     }
 
     private PeerConnection connection(EmbeddedChannel channel) {

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.node.config.OperatorException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Mixin;
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 final class DiagnoseCommand implements Callable<Integer> {
     private static final long PAUSE_MILLIS = 250;
-    /** Longer than a node takes to report that no block becomes final. */
+    /** Longer than a node takes to report that no block becomes final, unless the block interval is long. */
     private static final int MAX_PAUSES = 60;
 
     private final Terminal terminal;
@@ -37,6 +38,11 @@ final class DiagnoseCommand implements Callable<Integer> {
         for (int i = 0; i < MAX_PAUSES && diagnosis.isUnclearSince(first); i++) {
             Thread.sleep(PAUSE_MILLIS);
             diagnosis = ask(client);
+        }
+        if (diagnosis.isUnclearSince(first)) {
+            throw OperatorException.failure("no quorum is connected to this node, and too few blocks came in "
+                    + MAX_PAUSES * PAUSE_MILLIS / 1_000 + " s to tell whether the chain goes on: ask again after three"
+                    + " block intervals; quorate status names who is missing");
         }
         ObjectNode all = CliJson.object();
         all.set("health", diagnosis.health());

@@ -3,6 +3,7 @@ package io.quorate.storage;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.IntFunction;
 
 /**
  * Hands out memory outside Java's heap, and uses it again when it comes back. Java itself would free it only at a full
@@ -14,11 +15,17 @@ final class ChunkPool {
 
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
 
+    private final IntFunction<ByteBuffer> allocator;
     private long unallocated;
 
     /** A pool that takes about this much memory outside the heap at most. */
     ChunkPool(long maxBytes) {
+        this(maxBytes, ByteBuffer::allocateDirect);
+    }
+
+    ChunkPool(long maxBytes, IntFunction<ByteBuffer> allocator) {
         this.unallocated = maxBytes;
+        this.allocator = allocator;
     }
 
     /** A chunk of at least this size, with any content. Chunks above the usual size or the limit are on the heap. */
@@ -32,7 +39,7 @@ final class ChunkPool {
     private ByteBuffer allocate() {
         unallocated -= CHUNK_BYTES;
         try {
-            return ByteBuffer.allocateDirect(CHUNK_BYTES);
+            return allocator.apply(CHUNK_BYTES);
         } catch (OutOfMemoryError takenByTheNetwork) {
             // Strangers may cause this, so it must not stop the node. Each further try would wait for a collection.
             unallocated = 0;

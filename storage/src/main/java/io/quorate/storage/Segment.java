@@ -60,7 +60,7 @@ final class Segment {
 
     private static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header, ByteBuffer buffer)
             throws IOException {
-        zeros.write(header.encode(), 0);
+        zeros.write(buffer.clear().put(header.encode()).flip(), 0);
         return new Segment(zeros, header, header.initialLength(), SegmentHeader.BYTES, 1, buffer);
     }
 

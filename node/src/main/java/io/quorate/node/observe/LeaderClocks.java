@@ -31,14 +31,16 @@ import java.util.function.Predicate;
  */
 public final class LeaderClocks implements Observer {
     /**
-     * A block that took long to arrive seems to come from a slow clock, so the best of some measurements counts. A clock
-     * is slow only if it seems so in all of them.
+     * A block that took long to arrive seems to come from a slow clock, so the best of some measurements counts.
      */
     private static final int SAMPLES = 8;
     /** Blocks that waited in a queue arrive together. So those of one second are one measurement. */
     private static final long SAMPLE_MILLIS = 1_000;
     /** Fewer measurements may all be of blocks that were sent again after a standstill. */
     private static final int LEAST_SAMPLES = 3;
+
+    /** A clock is slow only if it seems so for this long. A node that has just started or was paused reads late. */
+    private static final long SLOW_MILLIS = (SAMPLES - 1) * SAMPLE_MILLIS;
 
     private static final int BLOCKS = 1_024;
 
@@ -160,11 +162,13 @@ public final class LeaderClocks implements Observer {
         Map<PublicKey, Range> clocks = new TreeMap<>();
         samples.forEach((validator, last) -> {
             Range clock = Range.of(last);
-            if (last.size() >= (clock.aheadOf(0) < -Range.TOLERANCE ? SAMPLES : LEAST_SAMPLES)) {
+            boolean lasts = last.size() == SAMPLES
+                    || last.getLast().at() - last.getFirst().at() >= SLOW_MILLIS;
+            if (last.size() >= LEAST_SAMPLES && (lasts || clock.aheadOf(0) >= -Range.TOLERANCE)) {
                 clocks.put(validator, clock);
             }
         });
-        if (2 * (clocks.size() + 1) <= validators) {
+        if (clocks.size() < Math.max(validators / 2, Math.min(2, validators - 1))) {
             // Too few to tell a wrong clock of this machine from one of another.
             return Offsets.NONE;
         }

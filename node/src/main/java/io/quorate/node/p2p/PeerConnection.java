@@ -300,8 +300,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
-        // Once the peer counts as disconnected, nobody would release what its messages take.
-        if (closing || environment.peerTable().find(id).isEmpty()) {
+        if (!environment.peerTable().isConnected(id)) {
+            // Nobody would release what its messages take.
+            cutOff("the connection that replaced this one has ended");
+        }
+        if (closing) {
             return;
         }
         heardNanos = System.nanoTime();

@@ -274,9 +274,7 @@ final class Wiring {
                 if (present.head()
                         .filter(head -> head.block().height().isAfter(Height.ZERO))
                         .isPresent()) {
-                    LOG.info(
-                            "no snapshot is fetched, as {} has blocks: to fetch one, move that directory away",
-                            base.database());
+                    LOG.info("--sync snapshot has no effect, as {} has blocks already", base.database());
                     return present;
                 }
                 present.close();

@@ -132,6 +132,11 @@ final class Restoration implements AutoCloseable {
         return missing == 0;
     }
 
+    /** Whether all entries of the state after this block are there. */
+    boolean hasAllOf(BlockHeader header) {
+        return current.filter(offer -> offer.header().equals(header)).isPresent() && isComplete();
+    }
+
     /** The last entry of a range that is there. */
     Optional<StateKey> last(StateRange range) {
         return restorer.last(range.from(), range.to());

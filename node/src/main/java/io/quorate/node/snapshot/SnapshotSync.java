@@ -182,7 +182,9 @@ public final class SnapshotSync {
     /** False if the offer was false. The state stays, for the offer of another peer. */
     private boolean finish(Candidate chosen) {
         expected.clear();
-        received.clear();
+        for (Received late = received.poll(); late != null; late = received.poll()) {
+            space.release(late.message().content().length);
+        }
         try {
             restoration.finish();
             LOG.info(
@@ -218,7 +220,7 @@ public final class SnapshotSync {
     // ---- the choice of a snapshot
 
     /**
-     * Asks all peers for their newest snapshots, and chooses one: if possible one that was not tried, of a peer that the
+     * Asks all peers for their newest snapshots, and chooses one: if possible one that is here, one that was not tried, of a peer that the
      * operator named, of a peer that has kept its word, and the newest.
      */
     private Optional<Candidate> choose() throws InterruptedException {
@@ -257,7 +259,8 @@ public final class SnapshotSync {
                     .filter(each ->
                             late || (each.peers().size() > 1 && each.peers().containsAll(peers())))
                     .max(Comparator.comparing((Candidate each) ->
-                                    !tried.contains(each.offer().header()))
+                                    restoration.hasAllOf(each.offer().header()))
+                            .thenComparing(each -> !tried.contains(each.offer().header()))
                             .thenComparing(each -> each.peers().stream().anyMatch(named))
                             .thenComparing(each -> !unreliable.containsAll(each.peers()))
                             .thenComparing(each -> each.offer().header().height()));

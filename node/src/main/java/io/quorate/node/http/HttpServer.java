@@ -107,8 +107,7 @@ public final class HttpServer implements AutoCloseable {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
-                // A pool keeps megabytes for one short answer that is never read. Without it the budget counts all
-                // memory.
+                // No pool: see DirectWrites.
                 .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
                 .childHandler(server.initializer());
         ChannelFuture bound = bootstrap.bind(bind).awaitUninterruptibly();
@@ -165,6 +164,7 @@ public final class HttpServer implements AutoCloseable {
                         .setTrailersFactory(new FewHeaders())
                         .setMaxChunkSize(CHUNK_BYTES);
                 channel.pipeline()
+                        .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))
                         .addLast(new FlowControlHandler())
                         .addLast(new HttpConnection(limits, budget, sockets, service, slot.get(), () -> isDraining));

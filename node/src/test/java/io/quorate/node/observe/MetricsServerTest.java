@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetric;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.quorate.node.http.PortTakenException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +51,7 @@ class MetricsServerTest {
 
     /** threat-model.md, A client: in a pool, short unread answers would keep the memory of long ones that have ended. */
     @Test
-    void anUnreadAnswerTakesNothingFromThePoolOfBuffers() throws Exception {
+    void anUnreadAnswerHasABufferOfItsOwn() throws Exception {
         int length = 16 << 20;
         ByteBufAllocatorMetric pool = ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric();
         long before = pool.usedDirectMemory();
@@ -64,6 +65,9 @@ class MetricsServerTest {
             assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
 
             assertThat(pool.usedDirectMemory() - before).isLessThan(length);
+            assertThat(UnpooledByteBufAllocator.DEFAULT.metric().usedDirectMemory())
+                    .as("Java would copy a heap buffer into one that it never frees")
+                    .isGreaterThanOrEqualTo(length);
         }
     }
 

@@ -110,20 +110,24 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         slot.ifPresent(SlotPool.Slot::release);
     }
 
-    /** Adds this connection's handlers to the pipeline, around the WebSocket codec. */
+    /**
+     * Adds this connection's handlers to the pipeline, around the WebSocket codec. The limits hold from now on: a client
+     * may send frames and never read the handshake.
+     */
     void join(ChannelPipeline pipeline) {
         pipeline.addFirst(new ReceivedBytes()).addLast(new Utf8FrameValidator()).addLast(this);
+        if (channel.isActive()) {
+            queued.open();
+            pings = every(limits.ping().toMillis(), this::ping);
+            checks = every(Math.max(1, limits.timeout().toMillis() / CHECKS_PER_TIMEOUT), this::checkProgress);
+        }
     }
 
     /** Starts serving. Called on the event loop once the handshake is sent and the handlers are in the pipeline. */
     void begin(SocketService service) {
-        if (!channel.isActive()) {
-            return;
+        if (channel.isActive()) {
+            listener = service.opened(this);
         }
-        queued.open();
-        listener = service.opened(this);
-        pings = every(limits.ping().toMillis(), this::ping);
-        checks = every(Math.max(1, limits.timeout().toMillis() / CHECKS_PER_TIMEOUT), this::checkProgress);
     }
 
     private ScheduledFuture<?> every(long millis, Runnable task) {

@@ -47,12 +47,19 @@ class SocketConnectionTest {
         private boolean reads;
 
         Peer(boolean reads) {
+            this(reads, true);
+        }
+
+        Peer(boolean reads, boolean hasReadHandshake) {
             this.reads = reads;
             channel.freezeTime();
             channel.pipeline().addLast(this);
             connection = Objects.requireNonNull(
                     SocketConnection.reserve(channel, Origin.LOOPBACK, LIMITS, shared, budget.share(0)));
             connection.join(channel.pipeline());
+            if (!hasReadHandshake) {
+                return;
+            }
             connection.begin(peer -> new SocketService.Listener() {
                 @Override
                 public void received(byte[] message) {
@@ -114,6 +121,23 @@ class SocketConnectionTest {
             channel.runPendingTasks();
             return channel.isOpen();
         }
+    }
+
+    @Test
+    void theLimitsHoldForClientsThatNeverReadTheHandshake() {
+        List<Peer> peers = List.of(new Peer(false, false), new Peer(false, false), new Peer(false, false));
+        for (Peer peer : peers.subList(0, 2)) {
+            for (int i = 0; i < 190; i++) {
+                peer.channel.writeInbound(new PingWebSocketFrame());
+            }
+        }
+        assertThat(peers)
+                .as("all queues together are too long")
+                .filteredOn(Peer::isOpen)
+                .hasSize(2);
+
+        peers.forEach(peer -> peer.pass(Duration.ofMinutes(1)));
+        assertThat(peers).noneMatch(Peer::isOpen);
     }
 
     @Test

@@ -53,6 +53,9 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
     /** An object identifier derived from a random UUID (ITU-T X.667), so it is unique. */
     static final String EXTENSION = "2.25.55441370804036252882289322530021427442";
 
+    /** Twice the length of a node's certificate. The memory that Java needs to parse one grows with its square. */
+    static final int MAX_BYTES = 1_024;
+
     private static final byte[] DOMAIN = "quorate.node.tls.v1\0".getBytes(StandardCharsets.US_ASCII);
     private static final int KEY_BYTES = 32;
     private static final int SIGNATURE_BYTES = 64;
@@ -124,6 +127,9 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
             throw new CertificateException("a node has one certificate, not " + chain.length);
         }
         X509Certificate certificate = chain[0];
+        if (certificate.getEncoded().length > MAX_BYTES) {
+            throw new CertificateException("a node certificate has at most " + MAX_BYTES + " bytes");
+        }
         if (!(certificate.getPublicKey() instanceof ECPublicKey key)
                 || key.getParams().getCurve().getField().getFieldSize() != FIELD_BITS) {
             throw new CertificateException("a node certificate has a P-256 key");

@@ -2,6 +2,7 @@ package io.quorate.node.p2p.identity;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -24,6 +25,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public record Tls(SslContext client, SslContext server) {
     public static final String VERSION = "TLSv1.3";
 
+    /** For BoringSSL. The JDK has only a limit for the whole process, which {@code scripts/quorate} sets. */
+    private static final int MAX_CHAIN_BYTES = 4 * NodeCertificate.MAX_BYTES;
+
     public static Tls of(NodeCertificate own) {
         return of(own, provider());
     }
@@ -32,6 +36,7 @@ public record Tls(SslContext client, SslContext server) {
         try {
             SslContext client = SslContextBuilder.forClient()
                     .sslProvider(provider)
+                    .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
                     .keyManager(own.privateKey(), own.certificate())
                     .trustManager(new VouchedFor())
@@ -39,6 +44,7 @@ public record Tls(SslContext client, SslContext server) {
                     .build();
             SslContext server = SslContextBuilder.forServer(own.privateKey(), own.certificate())
                     .sslProvider(provider)
+                    .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
                     .clientAuth(ClientAuth.REQUIRE)
                     .trustManager(new VouchedFor())

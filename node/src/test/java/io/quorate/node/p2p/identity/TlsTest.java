@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.LazyX509Certificate;
 import io.quorate.node.p2p.TestPeer;
 import io.quorate.protocol.types.PeerId;
 import java.nio.ByteBuffer;
@@ -97,6 +98,19 @@ class TlsTest {
         assertThatThrownBy(() -> peerOf(NodeCertificate.of(pair, Arrays.copyOf(good, good.length - 1))))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("malformed");
+    }
+
+    /** Java needs gigabytes to parse some certificates of 100 KB. */
+    @Test
+    void aLongCertificateIsRefusedBeforeItIsParsed() throws CertificateException {
+        assertThat(NodeCertificate.of(ALICE).certificate().getEncoded().length)
+                .isLessThan(NodeCertificate.MAX_BYTES / 2);
+
+        // Netty passes such a certificate on, and parses it at the first question about its content.
+        X509Certificate[] chain = {new LazyX509Certificate(new byte[NodeCertificate.MAX_BYTES + 1])};
+        assertThatThrownBy(() -> NodeCertificate.peerOf(chain))
+                .isInstanceOf(CertificateException.class)
+                .hasMessageContaining("at most");
     }
 
     @Test

@@ -71,7 +71,16 @@ public final class JsonRpc {
         CompletableFuture<RpcAnswer<JsonNode>> run(String method, JsonNode params);
     }
 
+    /** Never throws: a body holds its memory until it is answered. */
     private CompletableFuture<Optional<byte[]>> answer(byte[] body, ResponseLimit limit, Runner runner) {
+        try {
+            return parseAndRun(body, limit, runner);
+        } catch (RuntimeException e) {
+            return refuseUnread(internal(e));
+        }
+    }
+
+    private CompletableFuture<Optional<byte[]>> parseAndRun(byte[] body, ResponseLimit limit, Runner runner) {
         JsonNode node;
         try {
             node = RpcJson.read(body);

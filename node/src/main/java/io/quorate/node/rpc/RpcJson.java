@@ -57,6 +57,9 @@ public final class RpcJson {
         } catch (JsonProcessingException e) {
             throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is not JSON: " + firstLine(e.getOriginalMessage()))
                     .asException();
+        } catch (NumberFormatException e) {
+            throw RpcError.of(ErrorCode.PARSE_ERROR, "the body has a number whose exponent is too large")
+                    .asException();
         } catch (IOException e) {
             // Invalid UTF-8.
             throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is not JSON in UTF-8")

@@ -303,6 +303,8 @@ class JsonRpcStandardTest {
         for (String body : List.of(
                 "",
                 " ",
+                "1e9999999999",
+                call.formatted("[1e-9999999999]"),
                 "{\"jsonrpc\": \"2.0\", \"jsonrpc\": \"2.0\", \"method\": \"echo\", \"id\": 1}",
                 String.format(call, "[\"a\"] ") + "{}",
                 String.format(call, "[".repeat(40) + "]".repeat(40)),

@@ -44,6 +44,9 @@ public final class CatchUp {
     /** Number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
+    /** Number of ticks after which a peer that is no validator is replaced, however well it serves. */
+    private static final int STRANGER_TICKS = 4 * TIMEOUT_TICKS;
+
     /** A peer gets one more tick for each so many blocks, and for each so many bytes of bodies, that it sent. */
     private static final int BLOCKS_A_TICK = 16;
 
@@ -69,6 +72,8 @@ public final class CatchUp {
     private Height best = Height.ZERO;
     private Height headAtTick = Height.ZERO;
     private int idleTicks;
+    /** Number of ticks since the current peer was chosen. */
+    private int turnTicks;
     /** Whether blocks of the current peer became final recently. */
     private boolean proven;
 
@@ -183,7 +188,11 @@ public final class CatchUp {
         headAtTick = head;
         proven &= idleTicks < TIMEOUT_TICKS;
         request.ifPresent(current -> current.ticks++);
+        turnTicks++;
+        // A stranger could stay just in time for ever, and slower than the chain.
         if (request.filter(current -> peers.has(current.peer) && !current.isOverdue())
+                        .filter(current -> turnTicks < STRANGER_TICKS
+                                || peers.validator(current.peer, set).isPresent())
                         .isEmpty()
                 || idleTicks >= TIMEOUT_TICKS) {
             askAnother(head, set);
@@ -197,8 +206,9 @@ public final class CatchUp {
             return;
         }
         idleTicks = 0;
+        turnTicks = 0;
         forget();
-        // Every second request goes to a validator. So an honest peer is asked soon, however many others claim to be
+        // Every second turn goes to a validator. So an honest peer is asked soon, however many others claim to be
         // ahead.
         List<PeerId> validators = ahead.stream()
                 .filter(peer -> peers.validator(peer, set).isPresent())

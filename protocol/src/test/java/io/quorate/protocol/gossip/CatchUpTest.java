@@ -362,6 +362,26 @@ class CatchUpTest {
         assertThat(catchUp.expects(A, block(64))).isTrue();
     }
 
+    /** The slowest pace that is in time may be slower than the chain. */
+    @Test
+    void aStrangerThatServesTrueBlocksSlowlyLosesItsTurn() {
+        claims(A, 10_000);
+        tick(0);
+        peers.connected(B, Optional.of(KEYS.get(0)));
+        claims(B, 10_000);
+
+        for (long head = 0; head < 200; head += 10) {
+            for (long height = head + 1; height <= head + 10; height++) {
+                if (catchUp.expects(A, block(height))) {
+                    catchUp.onDelivered(block(height), new Height(head), true);
+                }
+            }
+            tick(head + 10);
+        }
+
+        assertThat(network.sent).anyMatch(sent -> sent.equals(new RecordingNetwork.Sent(B, sent.message())));
+    }
+
     @Test
     void noBlocksAreExpectedAfterCatchingUp() {
         claims(A, 20);

@@ -44,7 +44,7 @@ public final class CatchUp {
     /** Number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
-    /** Number of ticks after which a peer that is no validator is replaced, however well it serves. */
+    /** Number of ticks after which a stranger gives way to a validator, however well it serves. */
     private static final int STRANGER_TICKS = 4 * TIMEOUT_TICKS;
 
     /** A peer gets one more tick for each so many blocks, and for each so many bytes of bodies, that it sent. */
@@ -189,14 +189,21 @@ public final class CatchUp {
         proven &= idleTicks < TIMEOUT_TICKS;
         request.ifPresent(current -> current.ticks++);
         turnTicks++;
-        // A stranger could stay just in time for ever, and slower than the chain.
         if (request.filter(current -> peers.has(current.peer) && !current.isOverdue())
-                        .filter(current -> turnTicks < STRANGER_TICKS
-                                || peers.validator(current.peer, set).isPresent())
+                        .filter(current -> !hasHadItsTurn(current.peer, head, set))
                         .isEmpty()
                 || idleTicks >= TIMEOUT_TICKS) {
             askAnother(head, set);
         }
+    }
+
+    /** A stranger could stay just in time for ever, and slower than the chain. */
+    private boolean hasHadItsTurn(PeerId peer, Height head, ValidatorSet set) {
+        return turnTicks >= STRANGER_TICKS
+                && peers.validator(peer, set).isEmpty()
+                && peers.all().stream()
+                        .anyMatch(other -> peers.validator(other, set).isPresent()
+                                && peers.finalizedHeight(other).isAfter(head));
     }
 
     private void askAnother(Height head, ValidatorSet set) {

@@ -3,6 +3,7 @@ package io.quorate.node.p2p.identity;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContextOption;
+import io.netty.handler.ssl.OpenSslCredentialBuilder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -34,11 +35,10 @@ public record Tls(SslContext client, SslContext server) {
 
     static Tls of(NodeCertificate own, SslProvider provider) {
         try {
-            SslContext client = SslContextBuilder.forClient()
+            SslContext client = clientWith(own, provider)
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
-                    .keyManager(own.privateKey(), own.certificate())
                     .trustManager(new VouchedFor())
                     .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name
                     .build();
@@ -53,6 +53,18 @@ public record Tls(SslContext client, SslContext server) {
         } catch (SSLException e) {
             throw new IllegalStateException("TLS 1.3 could not be set up by " + provider, e);
         }
+    }
+
+    /**
+     * With a key manager, Netty would parse the names of authorities that a server sends, to choose a certificate. Java
+     * needs 30 MB and a tenth of a second for some such names. BoringSSL uses a credential without asking.
+     */
+    private static SslContextBuilder clientWith(NodeCertificate own, SslProvider provider) {
+        SslContextBuilder builder = SslContextBuilder.forClient();
+        return provider == SslProvider.JDK
+                ? builder.keyManager(own.privateKey(), own.certificate())
+                : builder.addCredential(OpenSslCredentialBuilder.forX509(own.privateKey(), own.certificate())
+                        .build());
     }
 
     static SslProvider provider() {

@@ -70,7 +70,8 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--rpc",
             paramLabel = "URL",
             defaultValue = "http://127.0.0.1:9944",
-            description = "A node's RPC; give it once for each. Default: http://127.0.0.1:9944.")
+            description =
+                    "A node's RPC; give it once for each. If one stops, its load goes to the next. Default: http://127.0.0.1:9944.")
     private List<String> rpc = List.of();
 
     @Option(

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,11 @@ record BenchRun(
         int bytes = benchWorkload.transaction().size();
         try (PresignedTransactions presigned = PresignedTransactions.start(benchWorkload, presignedCount(bytes))) {
             List<NodeLink> links = new ArrayList<>();
-            chains.keySet().forEach(pool -> links.add(new RpcLink(pool, options.timeout(), bytes)));
+            List<HttpPool> pools = new ArrayList<>(chains.keySet());
+            while (links.size() < pools.size()) {
+                links.add(new RpcLink(new FailoverPool(List.copyOf(pools)), options.timeout(), bytes));
+                Collections.rotate(pools, -1);
+            }
             Measurement measurement = measure(links, presigned);
             return new Finished(measurement, chain.id().toString(), bytes, links.size(), interruption.isRequested());
         }

@@ -57,6 +57,7 @@ final class OpenLoop implements LoadGenerator {
     @Override
     public void stop() {
         if (!stopped) {
+            sendDue(timeline.nanos()); // these wait only for their batch
             stopped = true;
             unsent = sendSchedule.dueBy(timeline.nanos()) - sent;
         }
@@ -72,22 +73,29 @@ final class OpenLoop implements LoadGenerator {
             return;
         }
         long now = timeline.nanos();
-        long due = sendSchedule.dueBy(now);
-        while (sent < due) {
-            int linkIndex = nextFree();
-            if (linkIndex < 0) {
-                // The next link that becomes free calls flush again.
-                return;
-            }
-            nextLink = (linkIndex + 1) % links.size();
-            NodeLink nodeLink = links.get(linkIndex);
-            send(nodeLink, (int) Math.min(due - sent, nodeLink.batchLimit()));
+        if (!sendDue(now)) {
+            return; // the next link that becomes free calls flush again
         }
         timerSet = true;
         timeline.at(Math.max(sendSchedule.intended(sent), now + BATCH_NANOS), () -> {
             timerSet = false;
             flush();
         });
+    }
+
+    /** Returns whether links were free for all transactions that are due. */
+    private boolean sendDue(long now) {
+        long due = sendSchedule.dueBy(now);
+        while (sent < due) {
+            int linkIndex = nextFree();
+            if (linkIndex < 0) {
+                return false;
+            }
+            nextLink = (linkIndex + 1) % links.size();
+            NodeLink nodeLink = links.get(linkIndex);
+            send(nodeLink, (int) Math.min(due - sent, nodeLink.batchLimit()));
+        }
+        return true;
     }
 
     private int nextFree() {

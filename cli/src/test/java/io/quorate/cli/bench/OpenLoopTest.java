@@ -43,8 +43,8 @@ class OpenLoopTest {
         timeline.pass(10 * SECOND - 1);
         Measurement measured = stop(load);
 
-        assertThat(measured.counts().sent()).isBetween(19_980L, 20_000L);
-        assertThat(measured.counts().sent() + measured.counts().unsent()).isEqualTo(20_000);
+        assertThat(measured.counts().sent()).isEqualTo(20_000);
+        assertThat(measured.counts().unsent()).isZero();
         assertThat(measured.counts().finals()).isEqualTo(measured.counts().sent());
         assertThat(slow.transactions() + fast.transactions())
                 .isEqualTo((int) measured.counts().sent());

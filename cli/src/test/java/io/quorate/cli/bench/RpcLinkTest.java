@@ -41,6 +41,21 @@ class RpcLinkTest {
     private final RpcLink link = new RpcLink(pool, Duration.ofSeconds(5), 300);
     private final List<String> ended = new ArrayList<>();
 
+    @Test
+    void aRequestGoesToTheNextNodeIfOneIsAwayAndFailsIfAllAre() {
+        FakePool second = new FakePool();
+        List<Reply> replies = new ArrayList<>();
+        Reply refused = new Reply.Lost(FailureKinds.CONNECTION_REFUSED);
+        new FailoverPool(List.of(pool, second)).post(new byte[] {'x'}, 1, replies::add);
+
+        pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.http(503)));
+        assertThat(second.bodies).containsExactly("x");
+        assertThat(replies).isEmpty();
+
+        second.waiting.remove(0).accept(refused);
+        assertThat(replies).containsExactly(refused);
+    }
+
     /** Keeps the requests until the test answers them. */
     private static final class FakePool implements HttpPool {
         private final List<String> bodies = new ArrayList<>();

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
@@ -86,7 +88,14 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "wait: it is catching up, and joins in by itself";
         }
         List<String> steps = new ArrayList<>();
-        String missing = names(health.path("notConnected"));
+        for (JsonNode banned : health.path("banned")) {
+            steps.add("read in this node's log why it has banned " + name(banned) + " (quorate peers ban "
+                    + text(banned, "peer") + " --time 1s ends the ban)");
+        }
+        String missing = missing();
+        if (!steps.isEmpty() && missing.isEmpty() && !hasQuorum()) {
+            return String.join("; ", steps);
+        }
         if (finalizes() && !hasQuorum()) {
             steps.add("nothing, if this node should reach " + missing + " through others; else mend the network");
         } else if (finalizes() && !missing.isEmpty()) {
@@ -106,6 +115,14 @@ record Diagnosis(JsonNode health, JsonNode set) {
             steps.add("synchronise this machine's clock");
         }
         return steps.isEmpty() ? "nothing" : String.join("; ", steps);
+    }
+
+    /** The validators that are not connected, though this node would take them. */
+    private String missing() {
+        Set<String> banned = nameStream(health.path("banned")).collect(Collectors.toSet());
+        return nameStream(health.path("notConnected"))
+                .filter(name -> !banned.contains(name))
+                .collect(Collectors.joining(", "));
     }
 
     /** What to do if no block becomes final. */
@@ -166,9 +183,12 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (signing() != NodeSigning.SIGNING && !signing().isFault()) {
             lines.add("this node   " + signing().text());
         }
-        String missing = names(health.path("notConnected"));
-        if (!missing.isEmpty()) {
-            lines.add("missing     " + missing);
+        if (!missing().isEmpty()) {
+            lines.add("missing     " + missing());
+        }
+        for (JsonNode validator : health.path("banned")) {
+            lines.add("banned      this node refuses " + name(validator) + " for another "
+                    + validator.path("leftMillis").asLong() / 1_000 + " s");
         }
         for (JsonNode validator : health.path("notVoting")) {
             lines.add("silent      " + name(validator) + " is connected, and has not voted for "
@@ -209,9 +229,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private static String names(JsonNode members) {
-        return StreamSupport.stream(members.spliterator(), false)
-                .map(Diagnosis::name)
-                .collect(Collectors.joining(", "));
+        return nameStream(members).collect(Collectors.joining(", "));
+    }
+
+    private static Stream<String> nameStream(JsonNode members) {
+        return StreamSupport.stream(members.spliterator(), false).map(Diagnosis::name);
     }
 
     private static String name(JsonNode member) {

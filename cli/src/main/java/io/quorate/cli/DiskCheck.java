@@ -53,7 +53,7 @@ final class DiskCheck {
             shown = now;
             terminal.err()
                     .println(progress.what() + ": " + progress.done()
-                            + progress.of().map(all -> " of " + all).orElse(""));
+                            + progress.of().map(all -> " of " + all).orElse(" so far"));
         }
     }
 }

@@ -69,6 +69,23 @@ class DiagnosisTest {
     }
 
     @Test
+    void nobodyIsToldToStartAValidatorThatThisNodeHasBanned() {
+        lose("bob", 200);
+        health.putArray("banned")
+                .addObject()
+                .put("name", "bob")
+                .put("peer", "12D3bob")
+                .put("leftMillis", 90_500);
+
+        assertThat(diagnosis().lines())
+                .contains("banned      this node refuses bob for another 90 s")
+                .noneMatch(line -> line.startsWith("missing"));
+        assertThat(diagnosis().advice())
+                .isEqualTo(
+                        "read in this node's log why it has banned bob (quorate peers ban 12D3bob --time 1s ends the ban)");
+    }
+
+    @Test
     void aMissingValidatorIsReportedBeforeTheQuorumIsLost() {
         lose("bob", 200);
 

@@ -195,6 +195,16 @@ public final class PeerNetwork implements Network, AutoCloseable {
         return true;
     }
 
+    /** A peer that this node refuses, and for how much longer. */
+    public record Ban(PeerId peer, Duration left) {}
+
+    /** The ban of a validator's node; empty if it has none. */
+    public Optional<Ban> banOf(PublicKey validator) {
+        return book.peerOf(validator)
+                .filter(peer -> !peerTable.isReserved(peer))
+                .flatMap(peer -> reputation.banned(peer).map(left -> new Ban(peer, left)));
+    }
+
     /** Sets the validators of the current set, which have slots of their own. */
     public void validators(Set<PublicKey> keys) {
         peerTable.validators(keys);

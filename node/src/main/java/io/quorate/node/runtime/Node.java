@@ -10,6 +10,7 @@ import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
@@ -195,6 +196,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return parts.names;
+    }
+
+    @Override
+    public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
+        return parts.network.banOf(validator);
     }
 
     @Override

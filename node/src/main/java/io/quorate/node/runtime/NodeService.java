@@ -7,6 +7,7 @@ import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
@@ -130,6 +131,9 @@ public interface NodeService {
 
     /** How long a validator has been silent while others voted; empty if it votes. */
     Optional<Duration> silence(PublicKey validator);
+
+    /** This node's ban of a validator's node; empty if it has none. */
+    Optional<PeerNetwork.Ban> banOf(PublicKey validator);
 
     /** The clocks of the validators and of this machine. */
     LeaderClocks.Offsets clocks();

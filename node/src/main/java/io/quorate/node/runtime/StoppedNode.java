@@ -13,6 +13,7 @@ import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
@@ -197,6 +198,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
+        return Optional.empty();
     }
 
     /** A stopped node hears nobody, so it accuses nobody of silence. */

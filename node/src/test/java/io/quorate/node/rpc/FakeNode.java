@@ -16,6 +16,7 @@ import io.quorate.node.observe.RecentViews.Entered;
 import io.quorate.node.observe.RecentViews.Finalized;
 import io.quorate.node.observe.RecentViews.LastVote;
 import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
@@ -492,6 +493,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public synchronized LeaderClocks.Offsets clocks() {
         return clocks;
+    }
+
+    @Override
+    public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
+        return Optional.empty();
     }
 
     /** A validator has not voted for this time. */

@@ -278,6 +278,11 @@ public final class PeerBook {
         return shuffled(validators.values());
     }
 
+    /** The peer of a validator of the current set, if it is known. */
+    public synchronized Optional<PeerId> peerOf(PublicKey validator) {
+        return Optional.ofNullable(validators.get(validator));
+    }
+
     /** Whether a validator of the current set has announced this address. */
     public boolean isOfValidator(InetAddress address) {
         return validatorHosts.contains(address);

@@ -11,6 +11,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -112,6 +113,8 @@ final class QuorumMethods {
             @Doc("validators that are not connected, or from which nothing comes")
             List<Members.Validator> notConnected,
 
+            @Doc("those of them that this node has banned") List<BannedValidator> banned,
+
             @Doc("validators that are connected and do not vote, though others do")
             List<SilentValidator> notVoting,
 
@@ -128,6 +131,11 @@ final class QuorumMethods {
 
             @Doc("time since its last vote, or since this node expected the first")
             long silentMillis) {}
+
+    private record BannedValidator(
+            Members.Validator member,
+            @Doc("the peer id of its node") PeerId peer,
+            @Doc("time until the ban ends") long leftMillis) {}
 
     private record WrongClock(
             Members.Validator member,
@@ -148,6 +156,7 @@ final class QuorumMethods {
                 .collect(Collectors.toUnmodifiableSet());
         VotingPower power = VotingPower.NONE;
         List<Members.Validator> absent = new ArrayList<>();
+        List<BannedValidator> banned = new ArrayList<>();
         List<SilentValidator> silent = new ArrayList<>();
         for (ValidatorIndex index : set.indexes()) {
             boolean self = snapshot.self().filter(index::equals).isPresent();
@@ -157,6 +166,9 @@ final class QuorumMethods {
                         .ifPresent(time -> silent.add(new SilentValidator(names.one(set, index), time.toMillis())));
             } else {
                 absent.add(names.one(set, index));
+                node.banOf(set.get(index).key())
+                        .ifPresent(ban -> banned.add(new BannedValidator(
+                                names.one(set, index), ban.peer(), ban.left().toMillis())));
             }
         }
         LeaderClocks.Offsets clocks = node.clocks();
@@ -187,6 +199,7 @@ final class QuorumMethods {
                 set.total().leastQuorum(),
                 power.isQuorumOf(set.total()),
                 absent,
+                banned,
                 silent,
                 clocks.own().toMillis(),
                 wrong(set, clocks),

@@ -1,9 +1,7 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
@@ -32,19 +30,14 @@ public final class ReceiptJson {
      */
     static final int MAX_TOKENS = 1 << 20;
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxDocumentLength(MAX_BYTES)
-                            .maxNestingDepth(16)
-                            .maxStringLength(2 * ChainReceipt.MAX_CONTENT_BYTES)
-                            .maxNameLength(64)
-                            .maxNumberLength(20)
-                            .maxTokenCount(MAX_TOKENS)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    .build())
+    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                    .maxDocumentLength(MAX_BYTES)
+                    .maxNestingDepth(16)
+                    .maxStringLength(2 * ChainReceipt.MAX_CONTENT_BYTES)
+                    .maxNameLength(64)
+                    .maxNumberLength(20)
+                    .maxTokenCount(MAX_TOKENS)
+                    .build()))
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
@@ -94,7 +87,7 @@ public final class ReceiptJson {
 
     private static JsonNode parse(byte[] bytes) {
         try {
-            return MAPPER.readTree(bytes);
+            return UntrustedJson.read(MAPPER, bytes);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("it is not JSON: " + firstLine(e.getOriginalMessage()), e);
         } catch (IOException e) {

@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -39,13 +37,11 @@ public final class RpcConnection {
     /** Maximum length of an answer, in bytes: the longest receipt in JSON, with its envelope. */
     public static final int MAX_ANSWER_BYTES = ReceiptJson.MAX_BYTES + 64 * 1024;
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(64)
-                            .maxTokenCount(ReceiptJson.MAX_TOKENS)
-                            .maxStringLength(MAX_ANSWER_BYTES)
-                            .build())
-                    .build())
+    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                    .maxNestingDepth(64)
+                    .maxTokenCount(ReceiptJson.MAX_TOKENS)
+                    .maxStringLength(MAX_ANSWER_BYTES)
+                    .build()))
             .build();
 
     private final HttpClient http;
@@ -206,11 +202,11 @@ public final class RpcConnection {
 
     private static JsonNode parse(int status, byte[] body) throws IOException {
         try {
-            JsonNode answer = MAPPER.readTree(body);
+            JsonNode answer = UntrustedJson.read(MAPPER, body);
             if (answer.isObject()) {
                 return answer;
             }
-        } catch (JsonProcessingException e) {
+        } catch (IOException e) {
             // reported below with the received text
         }
         String text = new String(body, StandardCharsets.UTF_8).strip();

@@ -1,9 +1,7 @@
 package io.quorate.node.rpc;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.client.UntrustedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -25,18 +24,13 @@ public final class RpcJson {
     /** Bounds the memory of a parsed body to a few MiB: a token of two bytes, such as an empty object, takes 50 or more. */
     private static final int MAX_TOKENS = 32_768;
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
-                            .maxStringLength(MAX_STRING)
-                            .maxNameLength(MAX_NAME)
-                            .maxNumberLength(MAX_NUMBER)
-                            .maxTokenCount(MAX_TOKENS)
-                            .build())
-                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    .build())
+    private static final ObjectMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH)
+                    .maxStringLength(MAX_STRING)
+                    .maxNameLength(MAX_NAME)
+                    .maxNumberLength(MAX_NUMBER)
+                    .maxTokenCount(MAX_TOKENS)
+                    .build()))
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             // Ids must be echoed exactly as received.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -53,7 +47,7 @@ public final class RpcJson {
     public static JsonNode read(byte[] document) throws RpcException {
         JsonNode node;
         try {
-            node = MAPPER.readTree(document);
+            node = UntrustedJson.read(MAPPER, document);
         } catch (JsonProcessingException e) {
             throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is not JSON: " + firstLine(e.getOriginalMessage()))
                     .asException();

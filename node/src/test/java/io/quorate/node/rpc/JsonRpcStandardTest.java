@@ -6,13 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.quorate.node.http.ByteBudget;
 import io.quorate.node.transport.Origin;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -294,6 +299,34 @@ class JsonRpcStandardTest {
             assertThat(answer.at("/error/code").intValue()).isEqualTo(-32603);
             assertThat(answer.toString()).doesNotContain("on purpose");
             assertThat(log.lines()).hasSize(1);
+        }
+    }
+
+    @Test
+    void namesThatCollideInJacksonsTableDoNotSpoilLaterCalls() {
+        // Jackson's hash of a name of eight bytes is mix(first four) + 33 * last four, whatever its seed.
+        IntUnaryOperator mix = four -> (four + (four >>> 15)) ^ ((four + (four >>> 15)) >>> 9);
+        int target = mix.applyAsInt(0x6a736f6e) + 33 * 0xff727063; // "jsonrpc"
+        int inverseOf33 = 0x3e0f83e1;
+        Stream<String> colliding = new Random(1)
+                .ints()
+                .map(first -> (first & 0x1f1f1f1f) | 0x40404040)
+                .mapToObj(first ->
+                        ByteBuffer.allocate(8).putInt(first).putInt((target - mix.applyAsInt(first)) * inverseOf33))
+                .map(name -> new String(name.array(), StandardCharsets.ISO_8859_1))
+                .filter(name -> name.chars().allMatch(c -> c > '"' && c < 127 && c != '\\'))
+                .distinct()
+                .limit(600);
+        Stream<String> many = IntStream.range(0, 6_001).mapToObj(i -> "r" + i); // makes Jackson empty its table
+        for (Stream<String> names : List.of(many, colliding)) {
+            answer(names.collect(Collectors.joining("\":0,\"", "{\"", "\":0}")));
+        }
+
+        for (int i = 0; i < 100; i++) {
+            assertThat(answer("{\"jsonrpc\": \"2.0\", \"method\": \"subtract\", \"id\": 1, \"params\": [3, 1]}")
+                            .orElseThrow()
+                            .has("result"))
+                    .isTrue();
         }
     }
 

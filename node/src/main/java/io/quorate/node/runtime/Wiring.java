@@ -185,6 +185,7 @@ final class Wiring {
                 genesis,
                 config.storage().snapshotInterval(),
                 network,
+                peer -> network.peer(peer).isPresent(),
                 peer -> network.stranger(peer).isEmpty(),
                 System::nanoTime));
         snapshots.start();

@@ -77,6 +77,7 @@ public final class SnapshotServer implements AutoCloseable {
     private final ReceiptBuilder receipts;
     private final int interval;
     private final Network network;
+    private final Predicate<PeerId> connected;
     private final Predicate<PeerId> trusted;
     private final LongSupplier nanoTime;
     private final ThreadPoolExecutor thread =
@@ -122,12 +123,14 @@ public final class SnapshotServer implements AutoCloseable {
             Genesis genesis,
             int interval,
             Network network,
+            Predicate<PeerId> connected,
             Predicate<PeerId> trusted,
             LongSupplier nanoTime) {
         this.store = store;
         this.receipts = new ReceiptBuilder(store, genesis);
         this.interval = interval;
         this.network = network;
+        this.connected = connected;
         this.trusted = trusted;
         this.nanoTime = nanoTime;
         this.refilled = nanoTime.getAsLong();
@@ -237,7 +240,7 @@ public final class SnapshotServer implements AutoCloseable {
 
     private void answer(PeerId peer, SnapshotMessage message) {
         for (; nanoTime.getAsLong() - refilled >= TICK_NANOS; refilled += TICK_NANOS) {
-            quota.refill();
+            quota.refill(connected);
         }
         boolean validator = trusted.test(peer);
         if (!quota.take(peer, validator, REQUEST_COST_BYTES)) {

@@ -85,7 +85,7 @@ class SnapshotServerTest {
     void open() {
         base = BasePath.open(directory);
         store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
-        server = new SnapshotServer(store, genesis, 10, network, peer -> true, () -> 0);
+        server = new SnapshotServer(store, genesis, 10, network, peer -> true, peer -> true, () -> 0);
         store.onCommit(server::committed);
         commit(0, true);
     }

@@ -55,7 +55,7 @@ public final class RequestServer {
 
     /** Called each tick; pays off the costs of answers. */
     public void onTick() {
-        quota.refill();
+        quota.refill(peers::has);
         Round round = consensus.state().round();
         settled = round.equals(roundAtTick);
         roundAtTick = round;

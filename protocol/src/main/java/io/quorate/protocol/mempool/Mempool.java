@@ -238,6 +238,9 @@ public final class Mempool {
         if (!source(entry.from()).remove(entry)) {
             departed.remove(entry); // its peer has disconnected since
         }
+        // A transaction may arrive after its peer has left. Then nothing else would remove the source.
+        entry.from()
+                .ifPresent(peer -> peers.computeIfPresent(peer, (same, left) -> left.entries.isEmpty() ? null : left));
         byExpiry.remove(Deadline.of(transaction));
         bytes -= transaction.size();
         accusations -= entry.accusation() ? 1 : 0;
@@ -322,6 +325,11 @@ public final class Mempool {
             chosen.add(entry.verified());
         }
         return chosen;
+    }
+
+    /** Number of peers for which something is kept. */
+    int peers() {
+        return peers.size();
     }
 
     /** Number of pending transactions. */

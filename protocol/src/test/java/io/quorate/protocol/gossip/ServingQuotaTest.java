@@ -36,13 +36,13 @@ class ServingQuotaTest {
                 singleQuota.charge(greedy.get(0), false, ANSWER);
                 one += ANSWER;
             }
-            singleQuota.refill();
+            singleQuota.refill(peer -> true);
         }
 
         long many = 0;
         for (int tick = 0; tick < TICKS; tick++) {
             many += serveGreedy();
-            quota.refill();
+            quota.refill(peer -> true);
         }
 
         assertThat(many).isLessThanOrEqualTo(one + greedy.size() * (long) ANSWER);
@@ -52,13 +52,37 @@ class ServingQuotaTest {
     void modestPeersAndValidatorsAreServedDespiteGreedyPeers() {
         PeerId modest = new PeerId("modest");
         PeerId validator = new PeerId("validator");
+        settle(modest);
         for (int tick = 0; tick < TICKS; tick++) {
             serveGreedy();
             assertThat(quota.take(modest, false, 4 * 1024)).as("tick " + tick).isTrue();
             for (int i = 0; i < 8; i++) {
                 assertThat(quota.take(validator, true, ANSWER)).isTrue();
             }
-            quota.refill();
+            quota.refill(peer -> true);
+        }
+    }
+
+    @Test
+    void freshKeysAreServedNoMoreThanOnePeerAndDoNotKeepAnOldPeerWaiting() {
+        PeerId follower = new PeerId("follower");
+        settle(follower);
+        long fresh = 0;
+        for (int tick = 0; tick < TICKS; tick++) {
+            for (int i = 0; i < 25; i++) {
+                fresh += quota.take(new PeerId(tick + "/" + i), false, ANSWER) ? ANSWER : 0;
+            }
+            assertThat(quota.take(follower, false, ANSWER)).as("tick " + tick).isTrue();
+            quota.refill(follower::equals);
+        }
+
+        assertThat(fresh).isBetween(TICKS * (2L << 20), TICKS * (4L << 20));
+    }
+
+    private void settle(PeerId stranger) {
+        quota.take(stranger, false, 0);
+        for (int tick = 0; tick < ServingQuota.NEWCOMER_TICKS; tick++) {
+            quota.refill(peer -> true);
         }
     }
 }

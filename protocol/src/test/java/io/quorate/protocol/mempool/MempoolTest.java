@@ -112,6 +112,15 @@ class MempoolTest {
     }
 
     @Test
+    void nothingStaysOfAPeerWhoseTransactionCameAfterItHadLeft() {
+        PeerId eve = new PeerId("12D3eve");
+        Mempool mempool = mempool(100, 100);
+        mempool.disconnected(eve);
+        mempool.remove(List.of(add(mempool, Optional.of(eve)).id()));
+        assertThat(mempool.peers()).isZero();
+    }
+
+    @Test
     void aFullMempoolRefusesNewTransactions() {
         Mempool mempool = mempool(3, 3);
         List<Transaction> given = addAll(mempool, 3);

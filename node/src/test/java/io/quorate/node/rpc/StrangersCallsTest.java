@@ -56,11 +56,11 @@ class StrangersCallsTest {
         RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             assertThat(taken(rpc, 40, i -> "10.0.0." + i))
-                    .as("one network: half the burst")
-                    .isEqualTo(32);
+                    .as("one network: half the burst, of which it pays for the blocks too")
+                    .isEqualTo(31);
             assertThat(taken(rpc, 40, i -> "11." + i + ".0.1"))
                     .as("all others: the rest")
-                    .isEqualTo(32);
+                    .isEqualTo(30);
             assertThat(rpc.answer(submit(transaction(rpc, 0), 0)).has("result"))
                     .as("this machine")
                     .isTrue();

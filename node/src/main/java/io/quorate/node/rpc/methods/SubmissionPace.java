@@ -4,7 +4,10 @@ import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.runtime.core.StrangerPace;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.node.transport.Origin;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -20,14 +23,20 @@ final class SubmissionPace {
     private final LongSupplier nanos;
     private final Map<AddressRange, Long> paidOffAt = BoundedMap.ofNewest(MAX_NETWORKS);
     private long allPaidOffAt;
+    private Optional<Height> paidBlockAfter = Optional.empty();
 
     SubmissionPace(LongSupplier nanos) {
         this.nanos = nanos;
         this.allPaidOffAt = nanos.getAsLong();
     }
 
-    /** Whether the caller may submit a transaction of this price now. If so, the price is charged. */
-    synchronized boolean admit(Origin from, long price) {
+    /**
+     * Whether the caller may submit a transaction now. If so, its price is charged. The first one after each block pays
+     * for a block too, since it causes the next.
+     *
+     * @param head the final height
+     */
+    synchronized boolean admit(Origin from, long transactionPrice, Height head, ValidatorSet set) {
         if (from.equals(Origin.LOOPBACK)) {
             return true;
         }
@@ -38,6 +47,8 @@ final class SubmissionPace {
         if (ownDebt >= BURST_NANOS / 2 || allDebt >= BURST_NANOS) {
             return false;
         }
+        long price = transactionPrice + (paidBlockAfter.equals(Optional.of(head)) ? 0 : StrangerPace.blockBytes(set));
+        paidBlockAfter = Optional.of(head);
         int networks = paidOffAt.size() + (ownDebt == 0 ? 1 : 0);
         paidOffAt.put(from.network(), now + ownDebt + networks * nanosFor(price));
         allPaidOffAt = now + allDebt + nanosFor(price);

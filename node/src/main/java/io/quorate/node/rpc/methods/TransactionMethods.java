@@ -14,6 +14,7 @@ import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.core.StrangerPace;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -133,9 +134,15 @@ final class TransactionMethods {
             // The block is read on this thread, whose time the caller is charged for.
             return finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis));
         }
+        ReplicaSnapshot now = node.consensus();
         if (pace.isPresent()
                 && call.caller().distrust().isPresent()
-                && !pace.get().admit(call.caller().from(), StrangerPace.price(signed))) {
+                && !pace.get()
+                        .admit(
+                                call.caller().from(),
+                                StrangerPace.price(signed),
+                                now.head().height(),
+                                now.epoch().set())) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
                             "callers from other machines submit more than a node without --rpc-token-file takes:"

@@ -2,6 +2,7 @@ package io.quorate.node.runtime.core;
 
 import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,11 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
      * replica checks each copy of one that it has refused against the state.
      */
     private static final int KNOWN_FACTOR = 8;
+
+    private static final long HEADER_BYTES = 1_024;
+
+    /** Clients of full nodes wait for the beat, and give up after five seconds. */
+    private static final long MAX_BEAT_MILLIS = 2_000;
 
     /** This validator's part of the rate and of the burst. */
     PacedQueue.Pace ofOneValidator() {
@@ -85,6 +91,25 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
     double cost(List<Transaction> transactions, BooleanSupplier accept) {
         double due = price(transactions);
         return accept.getAsBoolean() ? due : Math.max(0, due - price(transactions, 0));
+    }
+
+    /** What a block takes on disk without its transactions, in bytes: its header, and about two signatures of each validator. */
+    public static long blockBytes(ValidatorSet set) {
+        // No scheme has signatures of more than twice the length of its keys.
+        return HEADER_BYTES
+                + set.validators().stream()
+                        .mapToLong(validator -> 4L * validator.key().length())
+                        .sum();
+    }
+
+    /**
+     * Milliseconds until the next beat. Transactions that come one by one would each cause a block. So validators pass on
+     * those of strangers only at a beat, which they all read from their clocks. The two blocks that a beat may cause
+     * then stay within {@link #RATE}.
+     */
+    static long millisToBeat(ValidatorSet set, long nowMillis) {
+        long period = Math.min(MAX_BEAT_MILLIS, 2 * blockBytes(set) * 1_000 / RATE);
+        return period - Math.floorMod(nowMillis, period);
     }
 
     /** The price of one transaction, in bytes. */

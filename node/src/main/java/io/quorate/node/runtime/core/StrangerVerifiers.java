@@ -6,7 +6,9 @@ import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +46,13 @@ final class StrangerVerifiers implements AutoCloseable {
         boolean check(PeerId from, Message message, Runnable taken);
     }
 
+    /** The moments at which transactions are passed on ({@link StrangerPace#millisToBeat}). */
+    interface Beat {
+        void await() throws InterruptedException;
+    }
+
     private final Check check;
+    private final Beat beat;
     private final FairQueue<PeerId> messages = new FairQueue<>(QUEUE, BYTES);
     private final PacedQueue transactions;
     private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
@@ -59,7 +67,9 @@ final class StrangerVerifiers implements AutoCloseable {
     private final AtomicLong dropped = new AtomicLong();
 
     /** @param futile whether no validator will ever execute a transaction, so that it is dropped */
-    StrangerVerifiers(Check check, StrangerPace pace, Predicate<Transaction> futile, LongSupplier nanoClock) {
+    StrangerVerifiers(
+            Check check, StrangerPace pace, Beat beat, Predicate<Transaction> futile, LongSupplier nanoClock) {
+        this.beat = beat;
         this.check = check;
         this.futile = futile;
         this.pace = pace;
@@ -110,13 +120,24 @@ final class StrangerVerifiers implements AutoCloseable {
                         MessageFootprint.of(message),
                         () -> verify(from, message, price),
                         dropped::incrementAndGet));
-        execute(transactionThread, () -> {
-            try {
-                transactions.take().ifPresent(task -> task.run().run());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // the node stops
+        execute(transactionThread, this::verifyAtNextBeat);
+    }
+
+    private void verifyAtNextBeat() {
+        try {
+            Optional<PacedQueue.Task> next = transactions.take();
+            if (next.isPresent()) {
+                beat.await();
             }
-        });
+            // What is paid while these are verified waits for the next beat.
+            List<PacedQueue.Task> paid = new ArrayList<>();
+            for (; next.isPresent(); next = transactions.poll()) {
+                paid.add(next.get());
+            }
+            paid.forEach(task -> task.run().run());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the node stops
+        }
     }
 
     private static void execute(ThreadPoolExecutor thread, Runnable next) {

@@ -1,6 +1,7 @@
 package io.quorate.node.runtime.core;
 
 import io.quorate.node.transport.Origin;
+import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
@@ -117,14 +118,17 @@ public final class VerifierPool implements AutoCloseable {
         this.strangerBlockPool = pool("stranger-blocks", threads, BULK_QUEUE);
         this.strangerVerifiers = new StrangerVerifiers(
                 (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),
-                new StrangerPace(
-                        () -> known.epochSets()
-                                .get(known.epochSets().latest())
-                                .map(ValidatorSet::size)
-                                .orElse(1),
-                        ingress::isVerified),
+                new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), ingress::isVerified),
+                () -> Thread.sleep(latestSet()
+                        .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
+                        .orElse(0L)),
                 futile,
                 nanoClock);
+    }
+
+    private Optional<ValidatorSet> latestSet() {
+        EpochSets sets = known.epochSets();
+        return sets.get(sets.latest());
     }
 
     /** Creates a pool whose threads end when they are idle. Its queue is bounded. */

@@ -13,12 +13,22 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.node.config.Chains;
+import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +44,36 @@ class StrangerPaceTest {
         validators = 4;
         assertThat(own.perSecond().getAsDouble()).isEqualTo(StrangerPace.RATE / 4.0);
         assertThat(own.saved().getAsDouble()).isEqualTo(StrangerPace.BURST / 4.0);
+    }
+
+    @Test
+    void validatorsShareABeatAtWhichTwoBlocksStayWithinTheRate() {
+        ValidatorSet set = Chains.load("local4").validators();
+        assertThat(StrangerPace.blockBytes(set)).isEqualTo(1_536);
+        assertThat(LongStream.of(23_000, 23_001, 23_022).map(now -> now + StrangerPace.millisToBeat(set, now)))
+                .containsOnly(23_023L);
+    }
+
+    @Test
+    void transactionsThatComeOneByOneArePassedOnTogetherAtTheBeat() throws InterruptedException {
+        Semaphore beats = new Semaphore(0);
+        BlockingQueue<Message> passed = new LinkedBlockingQueue<>();
+        try (StrangerVerifiers verifiers = new StrangerVerifiers(
+                (from, message, taken) -> passed.add(message), pace, beats::acquire, futile -> false, () -> 0)) {
+            for (int i = 0; i < 3; i++) {
+                Message one = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i)));
+                verifiers.add(new PeerId("eve"), Origin.UNKNOWN, one, 1);
+            }
+            while (!beats.hasQueuedThreads() && passed.isEmpty()) {
+                Thread.onSpinWait();
+            }
+            assertThat(passed).isEmpty();
+
+            beats.release();
+            for (int i = 0; i < 3; i++) {
+                assertThat(passed.poll(1, TimeUnit.MINUTES)).isNotNull();
+            }
+        }
     }
 
     @Test

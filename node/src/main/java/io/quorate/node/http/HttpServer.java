@@ -38,6 +38,9 @@ public final class HttpServer implements AutoCloseable {
      */
     private static final int READ_BYTES = 2_048;
 
+    /** Without a limit the kernel holds megabytes for each caller that does not read. Linux doubles this number. */
+    private static final int SEND_BUFFER_BYTES = 128 << 10;
+
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final SlotPool slots;
@@ -106,6 +109,7 @@ public final class HttpServer implements AutoCloseable {
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
                 // No pool: see DirectWrites.
                 .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)

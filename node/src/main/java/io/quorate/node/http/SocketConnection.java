@@ -24,6 +24,8 @@ import io.quorate.node.transport.Origin;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,6 +63,9 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private final ByteBudget.Share incoming;
 
     private final QueuedBytes queued;
+    /** Writes that wait for the event loop. They are kept here, so that a cut-off frees them however busy the loop is. */
+    private final Queue<Runnable> unsent = new ConcurrentLinkedQueue<>();
+
     private final AtomicBoolean closing = new AtomicBoolean();
 
     private Optional<SlotPool.Slot> slot = Optional.empty();
@@ -305,7 +310,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         if (closing.get() || !queued.add(cost)) {
             return false;
         }
-        boolean accepted = run(() -> {
+        unsent.add(() -> {
             var unused = channel.writeAndFlush(frame.get()).addListener(sent -> {
                 if (sent.isSuccess()) {
                     written.step();
@@ -314,6 +319,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
                 then.run();
             });
         });
+        boolean accepted = run(() -> Optional.ofNullable(unsent.poll()).ifPresent(Runnable::run));
         if (!accepted) {
             queued.remove(cost);
         }
@@ -330,6 +336,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     /** Resets the connection without a close frame, which a client that does not read would not see. */
     private void cutOff() {
         closing.set(true);
+        unsent.clear();
         run(this::reset);
     }
 

@@ -290,7 +290,7 @@ final class Connector implements AutoCloseable {
                 slots == strangerSlots);
     }
 
-    /** @param unknown whether a stranger may have begun the connection */
+    /** @param unknown whether a stranger may be at the other end */
     private void equip(
             Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, boolean unknown) {
         NetworkConfig.Times times = environment.config().times();
@@ -362,7 +362,8 @@ final class Connector implements AutoCloseable {
                                 tls.client(),
                                 decoder,
                                 Handshake.outgoing(environment, decoder, address.toString(), peer, ending),
-                                false);
+                                !environment.peerTable().isNamed(peer)
+                                        && !book.validators().contains(peer));
                     } else {
                         unreachable(address, Transport.reason(connected.cause()), announced, ending);
                     }

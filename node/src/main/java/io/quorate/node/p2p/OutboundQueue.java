@@ -61,10 +61,6 @@ final class OutboundQueue {
             this.maxCount = maxCount;
         }
 
-        private boolean tryAdd(Queued message) {
-            return tryAdd(message, maxBytes);
-        }
-
         private boolean tryAdd(Queued message, long limit) {
             int size = message.bytes.length;
             long after = bytes.addAndGet(size);
@@ -121,9 +117,9 @@ final class OutboundQueue {
     Offer offer(MessageKind kind, byte[] bytes) {
         Queued message = new Queued(kind, bytes);
         return switch (Priority.of(kind)) {
-            case VOTES -> tryAddVote(message) ? Offer.TAKEN : Offer.OVERFLOW;
+            case VOTES -> tryAdd(votes, message) ? Offer.TAKEN : Offer.OVERFLOW;
             case PROPOSALS -> {
-                while (!proposals.tryAdd(message)) {
+                while (!tryAdd(proposals, message)) {
                     dropped.incrementAndGet();
                     if (!proposals.dropOldest()) {
                         yield Offer.DROPPED; // the only message left is being sent
@@ -142,16 +138,16 @@ final class OutboundQueue {
     }
 
     /**
-     * Adds a message to the lane of votes, which has a lower limit for strangers: it contains answers to their
-     * requests, and many strangers that do not read must not exhaust the memory.
+     * Adds a message to a lane, which has a lower limit for strangers: many of them that do not read must not exhaust
+     * the memory.
      */
-    private boolean tryAddVote(Queued message) {
-        boolean aboveStrangerLimit = votes.bytes.get() + message.bytes.length > BulkBudget.STRANGER_BYTES;
-        return votes.tryAdd(
+    private boolean tryAdd(QueueLane lane, Queued message) {
+        boolean aboveStrangerLimit = lane.bytes.get() + message.bytes.length > BulkBudget.STRANGER_BYTES;
+        return lane.tryAdd(
                 message,
                 aboveStrangerLimit && stranger.getAsBoolean()
-                        ? Math.min(votes.maxBytes, BulkBudget.STRANGER_BYTES)
-                        : votes.maxBytes);
+                        ? Math.min(lane.maxBytes, BulkBudget.STRANGER_BYTES)
+                        : lane.maxBytes);
     }
 
     private boolean tryAddBulk(Queued message) {

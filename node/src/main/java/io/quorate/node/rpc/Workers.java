@@ -26,8 +26,9 @@ public final class Workers implements AutoCloseable {
 
     public Workers(int threads, int queued) {
         waiting = new FairQueue<>(queued, Long.MAX_VALUE);
+        // Each task here runs the next waiting call. If the queue is full, it has a task for each of them already.
         calls = new ThreadPoolExecutor(
-                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-call"));
+                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queued), named("rpc-call"));
         calls.allowCoreThreadTimeOut(true);
         completions =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-ending"));
@@ -52,7 +53,8 @@ public final class Workers implements AutoCloseable {
     public void run(Origin from, Runnable call, Runnable refuse) {
         if (waiting.add(from, from.network(), new FairQueue.Task(1, 0, call, refuse))
                 && !execute(
-                        calls, () -> waiting.next().ifPresent(next -> next.run().run()))) {
+                        calls, () -> waiting.next().ifPresent(next -> next.run().run()))
+                && calls.isShutdown()) {
             waiting.next().ifPresent(next -> next.dropped().run()); // the server is closing
         }
     }

@@ -25,6 +25,7 @@ import io.quorate.storage.StateView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
@@ -307,13 +308,17 @@ public final class SnapshotSync {
         Deque<StateRange> waiting = new ArrayDeque<>();
         ranges.forEach(range -> waiting.add(rest(range)));
         Map<PeerId, Asked> asked = new HashMap<>();
+        Map<PeerId, Long> answerNanos = new HashMap<>();
         long progress = System.nanoTime();
         while (!(waiting.isEmpty() && asked.isEmpty())) {
             from.removeAll(failed);
             if (from.isEmpty() || gap || System.nanoTime() - progress > SEARCH.toNanos()) {
                 return false;
             }
-            for (PeerId peer : List.copyOf(from)) {
+            // The quickest peers come first, so that a slow one does not keep the last range.
+            List<PeerId> quickestFirst = new ArrayList<>(from);
+            quickestFirst.sort(Comparator.comparingLong(peer -> answerNanos.getOrDefault(peer, 0L)));
+            for (PeerId peer : quickestFirst) {
                 StateRange range = asked.containsKey(peer) ? null : waiting.poll();
                 if (range != null) {
                     asked.put(peer, new Asked(range, System.nanoTime()));
@@ -321,8 +326,10 @@ public final class SnapshotSync {
                 }
             }
             Received next = next();
-            if (next != null && take(next, height, from, asked, waiting)) {
+            Asked answered = next == null ? null : asked.get(next.peer());
+            if (next != null && take(next, height, from, asked, waiting) && answered != null) {
                 progress = System.nanoTime();
+                answerNanos.put(next.peer(), progress - answered.since());
             }
             for (Map.Entry<PeerId, Asked> open : List.copyOf(asked.entrySet())) {
                 if (System.nanoTime() - open.getValue().since() > ANSWER.toNanos()) {

@@ -93,6 +93,16 @@ class OutboundQueueTest {
     }
 
     @Test
+    void fewProposalsWaitForAStranger() {
+        OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> true);
+        for (int sent = 0; sent < 50; sent++) {
+            assertThat(stranger.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 500_000)))
+                    .isEqualTo(Offer.TAKEN);
+        }
+        assertThat(stranger.bytes()).isLessThanOrEqualTo(BulkBudget.STRANGER_BYTES);
+    }
+
+    @Test
     void strangersUseAtMostHalfOfTheBulkBudget() {
         NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
         BulkBudget shared = new BulkBudget(BulkBudget.BYTES);

@@ -171,4 +171,29 @@ class FeedTest {
             assertThat(more.await(1, TimeUnit.MINUTES)).isTrue();
         }
     }
+
+    @Test
+    void aSubscriberDeepInDebtWaitsEvenForTheNewestBlock() throws InterruptedException {
+        AtomicLong nanos = new AtomicLong();
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), nanos::get, () -> 0));
+        Origin eve = Origin.named("eve");
+        budget.charge(eve, -Duration.ofSeconds(10).toNanos(), 1);
+        try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
+            JsonRpc rpc =
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1);
+            Peer indebted = new Peer(() -> {});
+            indebted.unblocked.countDown();
+            subscribe(rpc, feed.connect(indebted, eve, Optional.empty(), 1 << 20), 1);
+            for (int turn = 0; turn < 3; turn++) {
+                Peer other = new Peer(() -> {});
+                other.unblocked.countDown();
+                subscribe(rpc, feed.connect(other, Origin.LOOPBACK, Optional.empty(), 1 << 20), 1);
+                assertThat(other.started.await(1, TimeUnit.MINUTES)).isTrue();
+            }
+            assertThat(indebted.accepted).hasValue(0);
+
+            nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+            assertThat(indebted.started.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
 }

@@ -39,7 +39,8 @@ public final class PeerExchange {
     /** Burst of strangers' records forwarded to all peers, because any number of strangers may connect. */
     private static final int FORWARDS_BURST = 64;
 
-    private static final Duration FORWARD_INTERVAL = Duration.ofMillis(250);
+    /** A forwarded record costs two of the allowance that this node has at each peer. Most of that must remain. */
+    private static final Duration FORWARD_INTERVAL = RECORD_INTERVAL.multipliedBy(8);
 
     /** Records in an answer to a question. */
     private static final int NEAREST = 16;

@@ -39,6 +39,9 @@ public final class Feed implements AutoCloseable {
     /** Factor by which work for subscribers is charged: catching up is less urgent than calls. */
     private static final int CHARGE_FACTOR = 4;
 
+    /** Even the newest blocks cost time for each subscription. A client that has to wait this long gets none. */
+    private static final long DEEP_DEBT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final NodeService node;
     private final RpcConfig.Subscriptions limits;
     private final LongSupplier nanos;
@@ -178,7 +181,8 @@ public final class Feed implements AutoCloseable {
     private boolean serve(Subscriber subscriber) {
         long durable = node.durable().number();
         // A client over its budget gets only the newest blocks. The regular turns resume the rest later.
-        long from = budget.waitNanos(subscriber.from()) > 0 ? durable - CACHED_BLOCKS : 0;
+        long wait = budget.waitNanos(subscriber.from());
+        long from = wait == 0 ? 0 : durable + 1 - (wait < DEEP_DEBT_NANOS ? CACHED_BLOCKS : 0);
         int blocks = 0;
         for (Subscription subscription : subscriber.rotated()) {
             while (subscription.next() >= from && subscription.next() <= durable) {

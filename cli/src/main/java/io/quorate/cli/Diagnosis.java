@@ -92,12 +92,15 @@ record Diagnosis(JsonNode health, JsonNode set) {
             steps.add("read in this node's log why it has banned " + name(banned) + " (quorate peers ban "
                     + text(banned, "peer") + " --time 1s ends the ban)");
         }
+        if (!health.path("wrongKey").isEmpty()) {
+            steps.add("ask " + names(health.path("wrongKey")) + " the same question (--rpc); if its key is lost, see docs/recovery.md");
+        }
         String missing = missing();
         if (!steps.isEmpty() && missing.isEmpty() && !hasQuorum()) {
             return String.join("; ", steps);
         }
         if (finalizes() && !hasQuorum()) {
-            steps.add("nothing, if this node should reach " + missing + " through others; else mend the network");
+            steps.add("see whether " + missing + " run, and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
             steps.add("start " + missing
                     + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
@@ -117,11 +120,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
         return steps.isEmpty() ? "nothing" : String.join("; ", steps);
     }
 
-    /** The validators that are not connected, though this node would take them. */
+    /** The validators that are not connected, for no known reason. */
     private String missing() {
-        Set<String> banned = nameStream(health.path("banned")).collect(Collectors.toSet());
+        Set<String> explained = Stream.concat(nameStream(health.path("banned")), nameStream(health.path("wrongKey"))).collect(Collectors.toSet());
         return nameStream(health.path("notConnected"))
-                .filter(name -> !banned.contains(name))
+                .filter(name -> !explained.contains(name))
                 .collect(Collectors.joining(", "));
     }
 
@@ -185,6 +188,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (!missing().isEmpty()) {
             lines.add("missing     " + missing());
+        }
+        for (JsonNode validator : health.path("wrongKey")) {
+            lines.add("wrong key   " + name(validator) + " runs, but not with the key that the chain names for it");
         }
         for (JsonNode validator : health.path("banned")) {
             lines.add("banned      this node refuses " + name(validator) + " for another "

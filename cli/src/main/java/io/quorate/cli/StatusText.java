@@ -82,6 +82,11 @@ record StatusText(String url, JsonNode all) {
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
         JsonNode health = all.path("health");
+        for (JsonNode wrong : health.path("wrongKey")) {
+            if (wrong.path("index").equals(validator.path("index"))) {
+                return "runs, but not with the key that the chain names for it";
+            }
+        }
         for (JsonNode absent : health.path("notConnected")) {
             if (absent.path("index").equals(validator.path("index"))) {
                 return "not connected";

@@ -86,6 +86,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void nobodyIsToldToStartAValidatorThatRunsWithAnOldKey() {
+        lose("bob", 200);
+        health.putArray("wrongKey").addObject().put("name", "bob");
+
+        assertThat(diagnosis().lines())
+                .contains("wrong key   bob runs, but not with the key that the chain names for it")
+                .noneMatch(line -> line.startsWith("missing") || line.contains("start bob"));
+    }
+
+    @Test
     void aMissingValidatorIsReportedBeforeTheQuorumIsLost() {
         lose("bob", 200);
 
@@ -198,7 +208,7 @@ class DiagnosisTest {
 
         health.put("finalizedHeight", 814);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();
-        assertThat(diagnosis().advice()).contains("through others").doesNotContain("before one more fails");
+        assertThat(diagnosis().advice()).contains("start what is down", "through others").doesNotContain("before one more fails");
 
         health.put("finalizedHeight", 812).put("finalizing", false);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();

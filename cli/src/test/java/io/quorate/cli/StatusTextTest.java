@@ -48,6 +48,9 @@ class StatusTextTest {
                         "  alice      power 100    votes: notarize in view 21, 0 s ago",
                         "  bob        power 100    not connected",
                         "  charlie    power 100    connected, but has not voted for 812 s");
+
+        health.putArray("wrongKey").add(member(1, "bob"));
+        assertThat(lines()).contains("  bob        power 100    runs, but not with the key that the chain names for it");
     }
 
     @Test

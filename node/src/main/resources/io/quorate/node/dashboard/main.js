@@ -255,8 +255,9 @@ function showHealth(health) {
 }
 
 function judged(health) {
-  const absent = health.notConnected.map(label).join(', ');
-  const missing = absent === '' ? '' : ` Not connected: ${absent}.`;
+  const wrongKey = (health.wrongKey ?? []).map(label);
+  const absent = health.notConnected.map(label).filter((name) => !wrongKey.includes(name)).join(', ');
+  const missing = (absent === '' ? '' : ` Not connected: ${absent}.`) + (wrongKey.length === 0 ? '' : ` With a wrong key: ${wrongKey.join(', ')}.`);
   if (health.signing === 'SILENCED') {
     return { level: 'bad', verdict: 'This validator does not vote', why: 'Another node runs with its key: quorate diagnose says what to do.' };
   }
@@ -286,7 +287,7 @@ function judged(health) {
   const silent = health.notVoting.map(label).join(', ');
   const clocks = health.wrongClocks.map(label).join(', ');
   const troubles = [
-    absent === '' ? '' : `Not connected: ${absent}.`,
+    missing.trim(),
     silent === '' ? '' : `Connected, but not voting: ${silent}.`,
     clocks === '' ? '' : `Wrong clock: ${clocks}.`,
   ].filter((trouble) => trouble !== '');

@@ -1,5 +1,8 @@
 package io.quorate.node.rpc.methods;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Set;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.ValidatorNames;
 import io.quorate.node.rpc.Doc;
@@ -25,6 +28,12 @@ record Members(ValidatorNames names) {
 
     Validator one(ValidatorSet set, ValidatorIndex index) {
         return new Validator(index, name(set.get(index).key()));
+    }
+
+    /** Those of some validators that have or had one of these keys. A validator keeps its name when it rotates. */
+    List<Validator> ownersOf(Stream<PublicKey> keys, List<Validator> among) {
+        Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toUnmodifiableSet());
+        return among.stream().filter(one -> one.name().filter(owners::contains).isPresent()).toList();
     }
 
     /** The validator's name for messages; without a name, the first digits of its key. */

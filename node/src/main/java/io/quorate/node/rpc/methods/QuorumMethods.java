@@ -1,5 +1,7 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.crypto.signature.Signer;
+import java.util.stream.Stream;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
@@ -115,6 +117,8 @@ final class QuorumMethods {
 
             @Doc("those of them that this node has banned") List<BannedValidator> banned,
 
+            @Doc("those of them whose node is connected, but with another key than the chain names") List<Members.Validator> wrongKey,
+
             @Doc("validators that are connected and do not vote, though others do")
             List<SilentValidator> notVoting,
 
@@ -200,6 +204,8 @@ final class QuorumMethods {
                 power.isQuorumOf(set.total()),
                 absent,
                 banned,
+                // A node that is behind may not know the newest keys.
+                snapshot.syncTarget().isPresent() ? List.of() : names.ownersOf(Stream.concat(connected.stream(), node.votingKeys().held().stream().map(Signer::publicKey)), absent),
                 silent,
                 clocks.own().toMillis(),
                 wrong(set, clocks),

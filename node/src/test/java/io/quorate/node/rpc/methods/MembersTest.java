@@ -1,0 +1,28 @@
+package io.quorate.node.rpc.methods;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.config.Chains;
+import io.quorate.node.observe.ValidatorNames;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MembersTest {
+    @Test
+    void aValidatorIsKnownByItsKeyOfGenesisWhateverTheSetHasNow() {
+        Members members = new Members(
+                new ValidatorNames(Chains.load("local4"), epoch -> Optional.empty(), () -> key -> Optional.empty()));
+        Members.Validator bob = new Members.Validator(new ValidatorIndex(7), Optional.of("bob"));
+        Members.Validator dave = new Members.Validator(new ValidatorIndex(8), Optional.of("dave"));
+        Members.Validator nameless = new Members.Validator(new ValidatorIndex(9), Optional.empty());
+
+        assertThat(members.ownersOf(
+                        Stream.of(DevelopmentKeys.BOB, DevelopmentKeys.EVE).map(keys -> keys.validator().publicKey()),
+                        List.of(bob, dave, nameless)))
+                .containsExactly(bob);
+    }
+}

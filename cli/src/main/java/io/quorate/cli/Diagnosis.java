@@ -93,14 +93,17 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     + text(banned, "peer") + " --time 1s ends the ban)");
         }
         if (!health.path("wrongKey").isEmpty()) {
-            steps.add("ask " + names(health.path("wrongKey")) + " the same question (--rpc); if its key is lost, see docs/recovery.md");
+            steps.add("ask " + names(health.path("wrongKey"))
+                    + " the same question (--rpc); if its key is lost, see docs/recovery.md");
         }
         String missing = missing();
         if (!steps.isEmpty() && missing.isEmpty() && !hasQuorum()) {
             return String.join("; ", steps);
         }
         if (finalizes() && !hasQuorum()) {
-            steps.add("see whether " + missing + " run, and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
+            steps.add(
+                    "see whether " + missing
+                            + " run, and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
             steps.add("start " + missing
                     + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
@@ -122,7 +125,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     /** The validators that are not connected, for no known reason. */
     private String missing() {
-        Set<String> explained = Stream.concat(nameStream(health.path("banned")), nameStream(health.path("wrongKey"))).collect(Collectors.toSet());
+        Set<String> explained = Stream.concat(nameStream(health.path("banned")), nameStream(health.path("wrongKey")))
+                .collect(Collectors.toSet());
         return nameStream(health.path("notConnected"))
                 .filter(name -> !explained.contains(name))
                 .collect(Collectors.joining(", "));
@@ -131,8 +135,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     /** What to do if no block becomes final. */
     private String cure(String missing) {
         if (health.path("peers").asInt() == 0 && set.path("validators").size() > 1) {
-            return "start the other validators; if they run, see that this node can reach one of them: --bootnodes names"
-                    + " its address and peer id, and no firewall is between them";
+            return "start the other validators; if they run, this node's log says why it does not connect: --bootnodes must name"
+                    + " the address and peer id of one, with the same genesis file, and no firewall between them";
         }
         if (!hasQuorum()) {
             return "start " + missing + ", or mend the network between them and this node: "
@@ -145,10 +149,13 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     + text(health, "finalizedHeight") + ": most likely all have removed it. Stop this node, move db out"
                     + " of its base path and start it with --sync snapshot, or connect it to a node that keeps all blocks";
         }
+        if (signing().isStarting()) {
+            return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it";
+        }
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
-                + " the same question (--rpc), and read their logs: a quorum is connected, so one of them is far behind,"
-                + " has a full disk, a wrong clock or another error, or is too slow";
+                + " the same question (--rpc), and read their logs: a quorum is connected, so most likely one of them has just"
+                + " started and does not sign yet, is far behind, has a full disk, a wrong clock or another error, or is too slow";
     }
 
     List<String> lines() {

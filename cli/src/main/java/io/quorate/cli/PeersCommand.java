@@ -91,7 +91,8 @@ final class PeersCommand extends ClientCommand {
         if (!node.printed(result, terminal)) {
             terminal.show(
                     result.path("added").asBoolean()
-                            ? "the node dials " + text(result, "id") + ", unless it has banned it: quorate peers shows when it is connected"
+                            ? "the node dials " + text(result, "id")
+                                    + ", unless it has banned it: quorate peers shows when it is connected"
                             : "not added: the address is known already, is this node's own, or there are too many");
         }
         return result.path("added").asBoolean() ? 0 : 1;

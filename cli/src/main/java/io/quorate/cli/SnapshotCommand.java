@@ -90,7 +90,7 @@ record SnapshotCommand(Terminal terminal) {
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
                 RocksBlockStore store =
-                        RocksBlockStore.open(source, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        RocksBlockStore.openReadOnly(source, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
             BlockHeader header = FileErrors.explain("cannot write " + file, () -> write(store, genesis, file));
             terminal.print("wrote the state of block " + header.height() + " (" + header.id() + ") to " + file);
             return 0;

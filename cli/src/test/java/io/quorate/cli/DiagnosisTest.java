@@ -96,6 +96,15 @@ class DiagnosisTest {
     }
 
     @Test
+    void aValidatorThatHasYetToSignIsNoFault() {
+        health.put("healthy", false).put("finalizing", false);
+        assertThat(diagnosis().advice()).contains("has just started and does not sign yet");
+
+        health.put("signing", "LISTENING");
+        assertThat(diagnosis().advice()).startsWith("ask again in a minute");
+    }
+
+    @Test
     void aMissingValidatorIsReportedBeforeTheQuorumIsLost() {
         lose("bob", 200);
 
@@ -208,7 +217,9 @@ class DiagnosisTest {
 
         health.put("finalizedHeight", 814);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();
-        assertThat(diagnosis().advice()).contains("start what is down", "through others").doesNotContain("before one more fails");
+        assertThat(diagnosis().advice())
+                .contains("start what is down", "through others")
+                .doesNotContain("before one more fails");
 
         health.put("finalizedHeight", 812).put("finalizing", false);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();

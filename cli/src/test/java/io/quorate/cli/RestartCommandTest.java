@@ -88,7 +88,11 @@ class RestartCommandTest {
         succeed("verify --base-path @new --chain @last.json");
         assertThat(fail(apply)).contains("has blocks already");
 
+        String[] tables = directory.resolve("new/db").toFile().list();
         succeed("snapshot export --base-path @new --chain @last.json --out @second");
+        assertThat(directory.resolve("new/db").toFile().list())
+                .as("an export only reads")
+                .containsExactlyInAnyOrder(tables);
         succeed("restart plan --old-chain @last.json --in @second --keep bob --out @second.json");
         succeed("restart apply --old-chain @last.json --in @second --chain @second.json --base-path @newer");
     }

@@ -50,7 +50,8 @@ class StatusTextTest {
                         "  charlie    power 100    connected, but has not voted for 812 s");
 
         health.putArray("wrongKey").add(member(1, "bob"));
-        assertThat(lines()).contains("  bob        power 100    runs, but not with the key that the chain names for it");
+        assertThat(lines())
+                .contains("  bob        power 100    runs, but not with the key that the chain names for it");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -232,7 +233,7 @@ public final class BasePath implements AutoCloseable {
             refuseUnmarkedData(root);
             writeDurably(root, FORMAT_FILE, known + "\n");
         } catch (IOException e) {
-            throw new StorageException("cannot read " + file + " (" + reason(e) + "): check the disk", e);
+            throw new StorageException("cannot read " + file + advised(reason(e)), e);
         }
     }
 
@@ -255,7 +256,7 @@ public final class BasePath implements AutoCloseable {
                             + "\") or choose another --base-path");
                 }
             } catch (IOException e) {
-                throw new StorageException("cannot read " + data + " (" + reason(e) + "): check the disk", e);
+                throw new StorageException("cannot read " + data + advised(reason(e)), e);
             }
         }
     }
@@ -286,6 +287,15 @@ public final class BasePath implements AutoCloseable {
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
+    }
+
+    /** Why a file cannot be used, and what to do, for the end of a message. */
+    static String advised(@Nullable String reason) {
+        boolean denied = String.valueOf(reason).toLowerCase(Locale.ROOT).contains("permission denied");
+        return " (" + reason + "): "
+                + (denied
+                        ? "give all files of the base path to the user who runs the node (chown -R)"
+                        : "check the disk and its free space");
     }
 
     /** The reason of an exception in words. The message of a file system exception may be only a path. */

@@ -381,7 +381,7 @@ final class Database implements AutoCloseable {
             // After a crash it may be a second name of a table that is in use.
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new StorageException("cannot delete " + file + " (" + BasePath.reason(e) + "): check the disk", e);
+            throw new StorageException("cannot delete " + file + BasePath.advised(BasePath.reason(e)), e);
         }
         change(() -> {
             try (EnvOptions environment = new EnvOptions();
@@ -412,7 +412,7 @@ final class Database implements AutoCloseable {
                 // Reading is the purpose.
             }
         } catch (IOException e) {
-            throw new StorageException("cannot read " + file + " (" + BasePath.reason(e) + "): check the disk", e);
+            throw new StorageException("cannot read " + file + BasePath.advised(BasePath.reason(e)), e);
         }
     }
 
@@ -470,9 +470,7 @@ final class Database implements AutoCloseable {
                 return true;
             } catch (RocksDBException e) {
                 throw new StorageException(
-                        "cannot make a checkpoint of the database in " + target + " (" + e.getMessage()
-                                + "): check the disk and its free space",
-                        e);
+                        "cannot make a checkpoint of the database in " + target + BasePath.advised(e.getMessage()), e);
             }
         });
     }
@@ -627,8 +625,8 @@ final class Database implements AutoCloseable {
                     "the database " + directory + " is damaged (" + e.getMessage() + ")" + REPAIR, e);
         }
         return new StorageException(
-                "cannot " + what + " the database " + directory + " (" + e.getMessage()
-                        + "): check the disk and its free space, then start again",
+                "cannot " + what + " the database " + directory + BasePath.advised(e.getMessage())
+                        + ", then start again",
                 e);
     }
 

@@ -38,9 +38,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
             return segment;
         } catch (IOException e) {
             throw new StorageException(
-                    "cannot open the signing journal " + describe() + " (" + BasePath.reason(e)
-                            + "): check the disk and its free space",
-                    e);
+                    "cannot open the signing journal " + describe() + BasePath.advised(BasePath.reason(e)), e);
         }
     }
 

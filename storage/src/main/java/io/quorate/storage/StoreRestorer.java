@@ -225,8 +225,7 @@ public final class StoreRestorer implements AutoCloseable {
     }
 
     private static StorageException failed(Path path, IOException e) {
-        return new StorageException(
-                "cannot write " + path + " (" + BasePath.reason(e) + "): check the disk and its free space", e);
+        return new StorageException("cannot write " + path + BasePath.advised(BasePath.reason(e)), e);
     }
 
     @Override

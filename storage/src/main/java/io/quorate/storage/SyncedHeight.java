@@ -85,8 +85,6 @@ final class SyncedHeight implements AutoCloseable {
 
     private static StorageException failed(Path path, IOException e) {
         return new StorageException(
-                "cannot use " + path + " (" + BasePath.reason(e)
-                        + "): check the disk and its free space, then start again",
-                e);
+                "cannot use " + path + BasePath.advised(BasePath.reason(e)) + ", then start again", e);
     }
 }

@@ -32,6 +32,14 @@ class BasePathTest {
     }
 
     @Test
+    void theDiskIsNotBlamedForAFileOfAnotherUser() {
+        assertThat(BasePath.advised("While opening db/CURRENT: Permission denied"))
+                .contains("chown")
+                .doesNotContain("disk");
+        assertThat(BasePath.advised("No space left on device")).contains("free space");
+    }
+
+    @Test
     void keepsTheModeOfAnExistingDirectory() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         BasePath.open(directory).close();

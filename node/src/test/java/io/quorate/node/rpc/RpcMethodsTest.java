@@ -619,6 +619,15 @@ class RpcMethodsTest {
         assertThat(rpc.error("node.prune", "[8888]").get("code").intValue()).isEqualTo(-32005);
     }
 
+    @Test
+    void aNodeThatHasPrunedDoesNotSayThatATransactionIsNotFinal() {
+        rpc.node.prune(6);
+        assertThat(rpc.error("tx.get", "['" + "ab".repeat(32) + "']")
+                        .get("message")
+                        .textValue())
+                .contains("from height 6 on", "in an older block");
+    }
+
     /** Parameters that open a secret ballot, with deadlines in milliseconds from now. */
     private static String secret(String decision, long commits, long reveals) {
         long now = System.currentTimeMillis();

@@ -1,8 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Set;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.ValidatorNames;
 import io.quorate.node.rpc.Doc;
@@ -10,7 +7,10 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Names validators in results: by their index in the set, and by their name. */
 record Members(ValidatorNames names) {
@@ -33,7 +33,9 @@ record Members(ValidatorNames names) {
     /** Those of some validators that have or had one of these keys. A validator keeps its name when it rotates. */
     List<Validator> ownersOf(Stream<PublicKey> keys, List<Validator> among) {
         Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toUnmodifiableSet());
-        return among.stream().filter(one -> one.name().filter(owners::contains).isPresent()).toList();
+        return among.stream()
+                .filter(one -> one.name().filter(owners::contains).isPresent())
+                .toList();
     }
 
     /** The validator's name for messages; without a name, the first digits of its key. */

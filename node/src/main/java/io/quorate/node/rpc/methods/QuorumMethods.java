@@ -1,8 +1,7 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.crypto.signature.Signer;
-import java.util.stream.Stream;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.WaitingText;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The methods {@code consensus.quorum}, a quorum calculator, and {@code consensus.health}. */
 final class QuorumMethods {
@@ -117,7 +117,8 @@ final class QuorumMethods {
 
             @Doc("those of them that this node has banned") List<BannedValidator> banned,
 
-            @Doc("those of them whose node is connected, but with another key than the chain names") List<Members.Validator> wrongKey,
+            @Doc("those of them whose node is connected, but with another key than the chain names")
+            List<Members.Validator> wrongKey,
 
             @Doc("validators that are connected and do not vote, though others do")
             List<SilentValidator> notVoting,
@@ -205,7 +206,13 @@ final class QuorumMethods {
                 absent,
                 banned,
                 // A node that is behind may not know the newest keys.
-                snapshot.syncTarget().isPresent() ? List.of() : names.ownersOf(Stream.concat(connected.stream(), node.votingKeys().held().stream().map(Signer::publicKey)), absent),
+                snapshot.syncTarget().isPresent()
+                        ? List.of()
+                        : names.ownersOf(
+                                Stream.concat(
+                                        connected.stream(),
+                                        node.votingKeys().held().stream().map(Signer::publicKey)),
+                                absent),
                 silent,
                 clocks.own().toMillis(),
                 wrong(set, clocks),

@@ -119,8 +119,8 @@ final class ReceiptMethods {
         if (found.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
-                            "no final transaction has the id " + id
-                                    + "; it may be pending. Give its expiry too, to be shown that it never executed")
+                            TransactionMethods.notFound(id, node.blocks().oldest())
+                                    + ". If it never executed, give its expiry too, to get a proof of that")
                     .with("txId", id.toString())
                     .asException();
         }

@@ -194,9 +194,17 @@ final class TransactionMethods {
         return node.find(id)
                 .map(found -> Located.of(id, found))
                 .orElseThrow(() -> RpcError.of(
-                                ErrorCode.NOT_FOUND, "no final transaction has the id " + id + "; it may be pending")
+                                ErrorCode.NOT_FOUND, notFound(id, node.blocks().oldest()))
                         .with("txId", id.toString())
                         .asException());
+    }
+
+    /** What a node whose blocks begin at {@code oldest} can say of a transaction that it does not find. */
+    static String notFound(TransactionId id, Height oldest) {
+        return oldest.number() <= 1
+                ? "no final transaction has the id " + id + "; it may be pending"
+                : "this node has the blocks from height " + oldest + " on, and no transaction in them has the id " + id
+                        + "; it may be pending, or in an older block: ask a node that keeps all blocks";
     }
 
     /** The error for a transaction that the mempool refused. */

@@ -21,7 +21,8 @@ class MembersTest {
         Members.Validator nameless = new Members.Validator(new ValidatorIndex(9), Optional.empty());
 
         assertThat(members.ownersOf(
-                        Stream.of(DevelopmentKeys.BOB, DevelopmentKeys.EVE).map(keys -> keys.validator().publicKey()),
+                        Stream.of(DevelopmentKeys.BOB, DevelopmentKeys.EVE)
+                                .map(keys -> keys.validator().publicKey()),
                         List.of(bob, dave, nameless)))
                 .containsExactly(bob);
     }

@@ -123,7 +123,7 @@ final class MeasuredCluster {
         builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(variable -> variable.startsWith("QUORATE_"));
         if (arguments.get(0).equals("node")) {
-            // With a development key, the launcher would leave out the optimizing compiler.
+            // The launchers of older builds leave out the optimizing compiler for a development key.
             builder.environment().put("QUORATE_JAVA_OPTS", "-XX:TieredStopAtLevel=4");
         }
         Process process = builder.start();

@@ -89,8 +89,9 @@ class LauncherTest {
 
     /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
     @Test
-    void onlyANodeOnItsOwnUsesTheOptimizingCompiler() throws Exception {
-        assertThat(launch("--bob").out()).contains("-XX:TieredStopAtLevel=1");
+    void everyNodeHasTheSameOptionsAndOnlyADevnetLacksTheOptimizingCompiler() throws Exception {
+        assertThat(launch("--bob").out().replace("--bob", "node"))
+                .isEqualTo(launch("node").out());
         assertThat(launch("devnet").out()).contains("-XX:TieredStopAtLevel=1");
         assertThat(launch("node").out()).contains("-Xmx1g").doesNotContain("-XX:TieredStopAtLevel");
     }

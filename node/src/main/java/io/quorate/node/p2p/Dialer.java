@@ -75,7 +75,7 @@ final class Dialer {
      */
     private final Map<Multiaddr, Long> failedSites = BoundedMap.ofNewest(MAX_FAILED_SITES);
 
-    private long candidatesDialled = System.nanoTime();
+    private long candidatesDialled;
 
     /** Address ranges that have no slot left for strangers; computed once per tick. */
     private Set<AddressRange> fullRanges = Set.of();
@@ -98,6 +98,8 @@ final class Dialer {
         this.random = random;
         this.dial = dial;
         this.reserved = config.reserved();
+        this.candidatesDialled =
+                System.nanoTime() - config.times().redialFirst().toNanos();
         this.next = loop.newSucceededFuture(null);
     }
 
@@ -219,18 +221,17 @@ final class Dialer {
                         .filter(target -> target.dialling && target.takesSlot)
                         .count();
         fullRanges = peerTable.fullRanges();
-        // Each new record causes a tick, so ticks do not limit the rate.
+        // Each new record causes a tick. So ticks limit neither the dials, nor how often the whole book is read.
         if (now - candidatesDialled < config.times().redialFirst().toNanos() / 2) {
             dialsPending = true;
             return;
         }
-        if (dial(book.candidates(), Math.min(DIALS_PER_TICK, free), true, now)) {
-            candidatesDialled = now;
-        }
+        candidatesDialled = now;
+        dial(book.candidates(), Math.min(DIALS_PER_TICK, free), true, now);
     }
 
-    /** Dials up to {@code limit} of the peers; returns whether it dialled any. */
-    private boolean dial(List<PeerId> peers, long limit, boolean takesSlot, long now) {
+    /** Dials up to {@code limit} of the peers. */
+    private void dial(List<PeerId> peers, long limit, boolean takesSlot, long now) {
         long started = 0;
         for (PeerId peer : peers) {
             if (started >= limit) {
@@ -243,7 +244,6 @@ final class Dialer {
                 started++;
             }
         }
-        return started > 0;
     }
 
     /** Resets the retry delay after a connection that lasted, and increases it after one that broke at once. */

@@ -69,7 +69,16 @@ class DialerTest {
                             hour, hour, hour.dividedBy(4), hour, hour, hour, hour, hour, hour, hour));
             Identity own = TestPeer.identity(1);
             PeerId id = own.nodeKey().peerId();
-            PeerBook book = new PeerBook(own, new Random(1));
+            AtomicInteger shuffled = new AtomicInteger();
+            PeerBook book = new PeerBook(own, new Random(1) {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                protected int next(int bits) {
+                    shuffled.incrementAndGet();
+                    return super.next(bits);
+                }
+            });
             AtomicInteger dials = new AtomicInteger();
             Dialer dialer = new Dialer(
                     loop,
@@ -85,6 +94,9 @@ class DialerTest {
             PeerExchange.Sender stranger =
                     new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true);
 
+            dialer.wake(); // finds nobody to dial
+            loop.submit(() -> {}).syncUninterruptibly();
+
             for (int i = 10; i < 50; i++) {
                 PeerRecord record = PeerRecord.sign(TestPeer.identity(i), 1, List.of(TestPeer.addressOf(i, i)));
                 exchange.receive(stranger, PeerRecord.encode(List.of(record)));
@@ -92,7 +104,8 @@ class DialerTest {
             }
 
             assertThat(book.size()).isEqualTo(40);
-            assertThat(dials).hasValueLessThanOrEqualTo(8);
+            assertThat(dials).hasValue(0);
+            assertThat(shuffled).as("the book was not read again").hasValue(0);
         } finally {
             var unused = loop.shutdownGracefully();
         }

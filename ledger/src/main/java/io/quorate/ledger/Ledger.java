@@ -306,7 +306,6 @@ public final class Ledger implements Application {
                 .findFirst();
     }
 
-    /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
     /** At most how many electors a transaction lists. This is cheap, and does not check the operations. */
     public static int electors(Transaction transaction) {
         return transaction.operations().stream()
@@ -314,14 +313,19 @@ public final class Ledger implements Application {
                 .sum();
     }
 
+    /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
     @Override
     public byte[] accusation(Evidence evidence) {
         return new SubmitEvidence(evidence).encode();
     }
 
-    // A transaction with evidence and other operations is refused without verifying signatures, so it does not count.
     @Override
     public boolean isAccusation(Transaction transaction) {
+        return accuses(transaction);
+    }
+
+    /** Whether a transaction is evidence alone. With other operations it fails before any signature is verified. */
+    public static boolean accuses(Transaction transaction) {
         return transaction.operations().size() == 1
                 && OperationCodec.isEvidence(transaction.operations().get(0));
     }

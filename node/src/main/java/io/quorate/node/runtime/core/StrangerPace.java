@@ -1,6 +1,7 @@
 package io.quorate.node.runtime.core;
 
 import io.quorate.ledger.Ledger;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
      * replica checks each copy of one that it has refused against the state.
      */
     private static final int KNOWN_FACTOR = 8;
+
+    /** Bytes added for evidence. A block takes only a few accusations; at this price they cause one block a second. */
+    private static final long ACCUSATION_BYTES = RATE / Application.MAX_ACCUSATIONS;
 
     private static final long HEADER_BYTES = 1_024;
 
@@ -116,6 +120,7 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
     public static long price(Transaction transaction) {
         return transaction.size()
                 + OPERATION_BYTES * transaction.operations().size()
-                + ELECTOR_BYTES * Ledger.electors(transaction);
+                + ELECTOR_BYTES * Ledger.electors(transaction)
+                + (Ledger.accuses(transaction) ? ACCUSATION_BYTES : 0);
     }
 }

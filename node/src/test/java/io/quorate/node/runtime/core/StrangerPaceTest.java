@@ -7,6 +7,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.decisions.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -15,6 +16,7 @@ import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.node.config.Chains;
 import io.quorate.node.transport.Origin;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Message;
@@ -121,6 +123,13 @@ class StrangerPaceTest {
                 "d", new DecisionRules(thousand, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()));
 
         assertThat(pace.price(List.of(transaction(1, open.encode())))).isGreaterThan(64_000);
+    }
+
+    @Test
+    void asManyAccusationsAsABlockTakesCostASecond() {
+        Transaction accusation = transaction(1, new byte[] {10});
+        assertThat(Ledger.accuses(accusation)).isTrue();
+        assertThat(Application.MAX_ACCUSATIONS * StrangerPace.price(accusation)).isGreaterThan(StrangerPace.RATE);
     }
 
     /** A transaction that the pool refuses is known, and each copy of it makes the replica read the state again. */

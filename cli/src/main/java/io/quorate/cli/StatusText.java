@@ -89,7 +89,7 @@ record StatusText(String url, JsonNode all) {
         }
         for (JsonNode absent : health.path("notConnected")) {
             if (absent.path("index").equals(validator.path("index"))) {
-                return "not connected";
+                return "no node with its key is connected";
             }
         }
         for (JsonNode silent : health.path("notVoting")) {

@@ -1,5 +1,6 @@
 package io.quorate.node.observe;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
@@ -60,6 +61,11 @@ public final class KeyCheck {
             wrong = true;
             LOG.warn("this validator {}; {}", NodeSigning.WRONG_KEY.text(), ADVICE);
         }
+    }
+
+    /** The key that the chain names for this node's account, if the node was found to lack it. */
+    public Optional<PublicKey> lacked() {
+        return wrong ? registered.get().map(ValidatorAccount.Keys::current) : Optional.empty();
     }
 
     /** Whether the node signs, given what its replica says. */

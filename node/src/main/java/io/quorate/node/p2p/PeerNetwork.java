@@ -190,8 +190,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
         reputation.ban(peer, time);
         peerTable
                 .find(peer)
-                .ifPresent(connection -> connection.refuse(new Refusal(
-                        Refusal.Cause.BANNED, "banned for " + time.toSeconds() + " s by this node's operator")));
+                .ifPresent(connection -> connection.refuse(
+                        new Refusal(Refusal.Cause.BANNED, "banned for " + time.toSeconds() + " s by the operator")));
         return true;
     }
 

@@ -199,6 +199,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<PublicKey> lackedKey() {
+        return parts.keyCheck.lacked();
+    }
+
+    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return parts.network.banOf(validator);
     }

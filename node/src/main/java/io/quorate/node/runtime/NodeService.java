@@ -33,6 +33,9 @@ public interface NodeService {
     /** The keys that this node votes with. A rotation adds one. */
     ValidatorKeyring votingKeys();
 
+    /** The key that the validator set names for this node's account, if the node lacks it. */
+    Optional<PublicKey> lackedKey();
+
     /** Final blocks and the state after them; read only. */
     BlockStore blocks();
 

@@ -201,6 +201,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Optional<PublicKey> lackedKey() {
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
     }

@@ -51,6 +51,7 @@ class KeyCheckTest {
         try (LogCapture log = new LogCapture("quorate.node")) {
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
+            assertThat(eve.lacked()).contains(DevelopmentKeys.ALICE.validator().publicKey());
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("A key is lost"))
                     .hasSize(1);

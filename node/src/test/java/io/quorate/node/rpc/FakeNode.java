@@ -496,6 +496,11 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
+    public Optional<PublicKey> lackedKey() {
+        return Optional.empty();
+    }
+
+    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
     }

@@ -311,9 +311,11 @@ class JsonRpcStandardTest {
         Stream<String> colliding = new Random(1)
                 .ints()
                 .map(first -> (first & 0x1f1f1f1f) | 0x40404040)
-                .mapToObj(first ->
-                        ByteBuffer.allocate(8).putInt(first).putInt((target - mix.applyAsInt(first)) * inverseOf33))
-                .map(name -> new String(name.array(), StandardCharsets.ISO_8859_1))
+                .mapToObj(first -> ByteBuffer.allocate(8)
+                        .putInt(first)
+                        .putInt((target - mix.applyAsInt(first)) * inverseOf33)
+                        .array())
+                .map(name -> new String(name, StandardCharsets.ISO_8859_1))
                 .filter(name -> name.chars().allMatch(c -> c > '"' && c < 127 && c != '\\'))
                 .distinct()
                 .limit(600);

@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.WaitingText;
@@ -208,11 +207,7 @@ final class QuorumMethods {
                 // A node that is behind may not know the newest keys.
                 snapshot.syncTarget().isPresent()
                         ? List.of()
-                        : names.ownersOf(
-                                Stream.concat(
-                                        connected.stream(),
-                                        node.votingKeys().held().stream().map(Signer::publicKey)),
-                                absent),
+                        : names.ownersOf(Stream.concat(connected.stream(), node.lackedKey().stream()), absent),
                 silent,
                 clocks.own().toMillis(),
                 wrong(set, clocks),

@@ -89,7 +89,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         List<String> steps = new ArrayList<>();
         for (JsonNode banned : health.path("banned")) {
-            steps.add("read in this node's log why it has banned " + name(banned) + " (quorate peers ban "
+            steps.add("read in this node's log why it has banned the node of " + name(banned) + " (quorate peers ban "
                     + text(banned, "peer") + " --time 1s ends the ban)");
         }
         if (!health.path("wrongKey").isEmpty()) {
@@ -184,7 +184,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             lines.add("This node catches up: it is at height " + text(health, "finalizedHeight") + " of "
                     + text(health, "syncTarget") + ", and sees then whether blocks become final.");
         } else {
-            lines.add("No block becomes final.");
+            lines.add(hasQuorum() ? "No block becomes final." : "No block becomes final on this node.");
             lines.add("because     " + health.path("reason").asText(text(health, "waitingFor")));
         }
         lines.add("power       " + text(health, "connectedPower") + " of "

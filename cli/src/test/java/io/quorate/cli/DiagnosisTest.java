@@ -82,7 +82,7 @@ class DiagnosisTest {
                 .noneMatch(line -> line.startsWith("missing"));
         assertThat(diagnosis().advice())
                 .isEqualTo(
-                        "read in this node's log why it has banned bob (quorate peers ban 12D3bob --time 1s ends the ban)");
+                        "read in this node's log why it has banned the node of bob (quorate peers ban 12D3bob --time 1s ends the ban)");
     }
 
     @Test
@@ -126,7 +126,7 @@ class DiagnosisTest {
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines())
                 .startsWith(
-                        "No block becomes final.",
+                        "No block becomes final on this node.",
                         "because     no block became final for 42 s at height 812",
                         "power       100 of 300 is connected, a quorum is 200",
                         "missing     bob, charlie")

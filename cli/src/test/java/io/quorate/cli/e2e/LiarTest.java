@@ -162,7 +162,7 @@ class LiarTest {
 
     /** Whether dave was banned, according to the log. The metric does not name the peer. */
     private boolean hasBannedDave(Member member) {
-        String dave = PeerIds.of(DAVE.node().publicKey()).shortText();
+        String dave = PeerIds.of(DAVE.node().publicKey()).text();
         return testNetwork.process(member).out().contains("banned " + dave);
     }
 

@@ -75,7 +75,7 @@ class RecoveryTest {
             }
             Files.writeString(
                     machine.file("node.toml"),
-                    settings + "listen-addr = \"127.0.0.1\"\nsnapshot-interval = 5\nport = " + machine.port
+                    settings + "listen-addr = \"127.0.0.1\"\nport = " + machine.port
                             + "\nrpc-port = " + machine.rpc.url().getPort() + "\nprometheus-port = " + TestPorts.free()
                             + "\n");
             machine.follow(Step.BACK_UP);

@@ -65,7 +65,7 @@ public final class PeerLog {
 
     public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
         LOG.atLevel(bans.isNews() ? Level.WARN : Level.DEBUG)
-                .log("banned {} for {} s: {} ({})", peer.shortText(), time.toSeconds(), peerFault, reason);
+                .log("banned {} for {} s: {} ({})", peer.text(), time.toSeconds(), peerFault, reason);
     }
 
     /** Logs how many events were left out. Call about once a second. */

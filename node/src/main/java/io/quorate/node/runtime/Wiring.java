@@ -289,7 +289,7 @@ final class Wiring {
         if (genesis.restart().isPresent() && StoreRestorer.isPossible(base)) {
             throw OperatorException.failure(
                     "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
-                            + " lacks: run quorate restart apply, or start with --sync snapshot once a peer has a snapshot");
+                            + " lacks: run quorate restart apply, or start with --sync snapshot once that chain has a block");
         }
         return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
     }

@@ -76,6 +76,7 @@ public final class SnapshotServer implements AutoCloseable {
     private final RocksBlockStore store;
     private final ReceiptBuilder receipts;
     private final int interval;
+    private final boolean restarted;
     private final Network network;
     private final Predicate<PeerId> connected;
     private final Predicate<PeerId> trusted;
@@ -129,6 +130,7 @@ public final class SnapshotServer implements AutoCloseable {
         this.store = store;
         this.receipts = new ReceiptBuilder(store, genesis);
         this.interval = interval;
+        this.restarted = genesis.restart().isPresent();
         this.network = network;
         this.connected = connected;
         this.trusted = trusted;
@@ -143,7 +145,8 @@ public final class SnapshotServer implements AutoCloseable {
      */
     public void start() {
         store.head().map(head -> head.block()).ifPresent(block -> {
-            due = block.height().number() >= interval;
+            // Nobody can follow a restarted chain from its genesis file alone.
+            due = block.height().number() >= interval || restarted;
             makeIfDue(block, store.finalization(block.height()).isPresent());
         });
     }

@@ -8,6 +8,7 @@ import io.quorate.protocol.gossip.Relay;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.Observer;
@@ -22,6 +23,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
@@ -76,6 +78,8 @@ final class ConsensusEffects implements Effects {
     private Optional<Epoch> silencedIn = Optional.empty();
     /** Size of the blocks written since the journal was last compacted. */
     private long storedBytes;
+
+    private boolean restoring = true;
 
     private final Supplier<ConsensusState> state;
 
@@ -333,13 +337,26 @@ final class ConsensusEffects implements Effects {
             sets = sets.with(start.epoch(), start.set());
             current = start.set();
         });
-        // The message to the observer must not keep the changed state until the end of the step.
-        List<Receipt> receipts = execution.receipts();
-        List<Event> events = execution.events();
         Round round = finalization
                 .map(Certificate::round)
                 .orElseGet(() -> new Round(block.header().epoch(), View.ZERO));
+        if (restoring) {
+            // The first step has no limit, and the results of its blocks may not fit in memory: they are read again.
+            BlockStore store = replicaPorts.store();
+            Height height = block.height();
+            outbox.afterwards(() -> observer.finalized(
+                    round, block, store.receipts(height).orElseThrow(), store.events(height), finalization));
+            return;
+        }
+        // The message to the observer must not keep the changed state until the end of the step.
+        List<Receipt> receipts = execution.receipts();
+        List<Event> events = execution.events();
         outbox.afterwards(() -> observer.finalized(round, block, receipts, events, finalization));
+    }
+
+    /** Called when all entries of the journal are restored. */
+    void restored() {
+        restoring = false;
     }
 
     @Override

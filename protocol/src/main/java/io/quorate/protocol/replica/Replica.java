@@ -188,6 +188,7 @@ public final class Replica implements Ingress.Knowledge {
         // synced, and the first vote may rest on the last of them.
         replicaPorts.store().sync();
         replicaPorts.journal().recover(this::restore);
+        effects.restored();
         boolean remembers = !effects.hasSignedNothing();
         // Nothing at or below finality is signed.
         effects.raiseFloor(consensus.state().finalized());

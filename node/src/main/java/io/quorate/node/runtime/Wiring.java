@@ -71,6 +71,7 @@ import io.quorate.storage.RocksLimits;
 import io.quorate.storage.Snapshots;
 import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -187,7 +188,8 @@ final class Wiring {
                 network,
                 peer -> network.peer(peer).isPresent(),
                 peer -> network.stranger(peer).isEmpty(),
-                System::nanoTime));
+                System::nanoTime,
+                ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
         snapshots.start();
         store.onCommit(snapshots::committed);
         this.stallDetector = new StallDetector(

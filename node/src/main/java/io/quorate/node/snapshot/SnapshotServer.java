@@ -73,6 +73,9 @@ public final class SnapshotServer implements AutoCloseable {
     /** The fixed cost of a request, expressed in bytes. */
     private static final int REQUEST_COST_BYTES = 16 * 1024;
 
+    /** A short answer may be dear, if its range has many deleted entries. At this price strangers get a third of a core. */
+    private static final long NANOS_A_BYTE = 20;
+
     private final RocksBlockStore store;
     private final ReceiptBuilder receipts;
     private final int interval;
@@ -81,6 +84,7 @@ public final class SnapshotServer implements AutoCloseable {
     private final Predicate<PeerId> connected;
     private final Predicate<PeerId> trusted;
     private final LongSupplier nanoTime;
+    private final LongSupplier cpuNanos;
     private final ThreadPoolExecutor thread =
             new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUED), task -> {
                 Thread worker = new Thread(task, "snapshots");
@@ -118,6 +122,7 @@ public final class SnapshotServer implements AutoCloseable {
      *
      * @param interval number of heights between two snapshots
      * @param trusted whether a peer is a validator or reserved; all others share one quota
+     * @param cpuNanos processor time of the calling thread
      */
     public SnapshotServer(
             RocksBlockStore store,
@@ -126,7 +131,9 @@ public final class SnapshotServer implements AutoCloseable {
             Network network,
             Predicate<PeerId> connected,
             Predicate<PeerId> trusted,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            LongSupplier cpuNanos) {
+        this.cpuNanos = cpuNanos;
         this.store = store;
         this.receipts = new ReceiptBuilder(store, genesis);
         this.interval = interval;
@@ -260,6 +267,7 @@ public final class SnapshotServer implements AutoCloseable {
             network.penalize(peer, PeerFault.MALFORMED, "a request for entries that cannot be proven");
             return;
         }
+        long before = cpuNanos.getAsLong();
         Optional<byte[]> answer = Optional.empty();
         if (content instanceof Query query) {
             answer = newestFirst.stream()
@@ -272,7 +280,7 @@ public final class SnapshotServer implements AutoCloseable {
             answer = Optional.of(SnapshotContent.encode(part(request)));
         }
         answer.ifPresent(bytes -> {
-            quota.charge(peer, validator, bytes.length);
+            quota.charge(peer, validator, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_A_BYTE));
             network.send(peer, new SnapshotMessage(bytes));
         });
     }

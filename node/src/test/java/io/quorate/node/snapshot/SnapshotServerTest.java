@@ -80,12 +80,15 @@ class SnapshotServerTest {
     private SnapshotServer server;
     private BlockId parent = Subject.NO_BLOCK;
     private long height;
+    private long cpuNanos;
+    private long cpuNanosAnAnswer;
 
     @BeforeEach
     void open() {
         base = BasePath.open(directory);
         store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
-        server = new SnapshotServer(store, genesis, 10, network, peer -> true, peer -> true, () -> 0);
+        server = new SnapshotServer(
+                store, genesis, 10, network, peer -> true, peer -> true, () -> 0, () -> cpuNanos += cpuNanosAnAnswer);
         store.onCommit(server::committed);
         commit(0, true);
     }
@@ -189,6 +192,18 @@ class SnapshotServerTest {
     @Test
     void aRangeWithEntriesThatCannotBeProvenIsAFault() throws InterruptedException {
         assertThat(answer(new Request(new Height(10), new byte[] {0}, new byte[] {-1})))
+                .isEqualTo(PeerFault.MALFORMED);
+    }
+
+    @Test
+    void aShortAnswerThatTookLongUsesUpTheQuota() throws InterruptedException {
+        cpuNanosAnAnswer = TimeUnit.MILLISECONDS.toNanos(100);
+        assertThat(answer(new Query(Height.ZERO))).isEqualTo(new None(Height.ZERO));
+
+        server.received(PEER, new SnapshotMessage(SnapshotContent.encode(new Query(Height.ZERO))));
+        server.received(new PeerId("other"), new SnapshotMessage(new byte[] {-1}));
+        assertThat(sent.poll(1, TimeUnit.MINUTES))
+                .as("the second query is dropped")
                 .isEqualTo(PeerFault.MALFORMED);
     }
 

@@ -84,11 +84,12 @@ public record Hello(
                     new Refusal(Refusal.Cause.VERSION, "protocol version " + version + " meets version " + VERSION));
         }
         if (!chain.equals(own.chain())) {
-            return Optional.of(new Refusal(
-                    Refusal.Cause.CHAIN,
-                    "genesis " + chain.shortHex() + " meets genesis "
-                            + own.chain().shortHex() + ": these are different chains. The id is the"
-                            + " hash of the genesis file, so copies must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
+            return Optional.of(
+                    new Refusal(
+                            Refusal.Cause.CHAIN,
+                            "genesis " + chain.shortHex() + " meets genesis "
+                                    + own.chain().shortHex() + ": these are different chains. The id is the"
+                                    + " hash of the genesis file, so copies must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
         }
         if (validator.isPresent() && !validator.get().vouchesFor(peer, chain, own.scheme())) {
             return Optional.of(new Refusal(Refusal.Cause.OTHER, "the validator key does not vouch for the peer id"));

@@ -58,7 +58,12 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean catchesUp() {
-        return !finalizes() && health.path("healthy").asBoolean() && health.hasNonNull("syncTarget");
+        boolean hasTarget = health.hasNonNull("syncTarget") && (health.path("healthy").asBoolean() || hasJustStarted());
+        return !finalizes() && !signing().isFault() && (hasTarget || reasonAndAdvice()[0].startsWith(StallDetector.BEHIND));
+    }
+
+    private boolean hasJustStarted() {
+        return reasonAndAdvice()[0].equals(StallDetector.JUST_STARTED);
     }
 
     private String[] reasonAndAdvice() {
@@ -102,8 +107,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (finalizes() && !hasQuorum()) {
             steps.add(
-                    "see whether " + missing
-                            + " run, and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
+                    "check " + missing + ", and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
             steps.add("start " + missing
                     + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
@@ -144,10 +148,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
                             - health.path("connectedPower").asLong())
                     + " more power is needed for a quorum; if machines are lost, see docs/recovery.md";
         }
+        if (hasJustStarted()) {
+            return "ask again in some seconds";
+        }
         if (health.hasNonNull("syncTarget")) {
-            return "waiting does not help, as no connected peer sends the block after "
-                    + text(health, "finalizedHeight") + ": most likely all have removed it. Stop this node, move db out"
-                    + " of its base path and start it with --sync snapshot, or connect it to a node that keeps all blocks";
+            return "ask again in 15 s: peers say that they are ahead, and none has sent the block after " + text(health, "finalizedHeight") + " yet. If that lasts, connect this node to one that keeps all blocks";
         }
         if (signing().isStarting()) {
             return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it";
@@ -172,6 +177,12 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     "because     " + reasonAndAdvice()[0],
                     "to do       " + advice());
         }
+        if (catchesUp()) {
+            // Here too: the validators may have other keys by now.
+            return List.of(
+                    "This node catches up: it is at height " + text(health, "finalizedHeight") + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "") + ", and sees then whether blocks become final.",
+                    "to do       " + advice());
+        }
         List<String> lines = new ArrayList<>();
         if (signing() == NodeSigning.SILENCED) {
             lines.add("This validator does not vote: another node runs with its key.");
@@ -180,12 +191,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
         } else if (finalizes()) {
             lines.add("Blocks become final: the newest is " + text(health, "finalizedHeight") + ", " + seconds()
                     + " s old.");
-        } else if (catchesUp()) {
-            lines.add("This node catches up: it is at height " + text(health, "finalizedHeight") + " of "
-                    + text(health, "syncTarget") + ", and sees then whether blocks become final.");
+        } else if (hasJustStarted()) {
+            lines.add("This node has just started, and does not see yet whether blocks become final.");
         } else {
             lines.add(hasQuorum() ? "No block becomes final." : "No block becomes final on this node.");
-            lines.add("because     " + health.path("reason").asText(text(health, "waitingFor")));
+            lines.add("because     " + health.path("reason").asText("it waits for " + text(health, "waitingFor")));
         }
         lines.add("power       " + text(health, "connectedPower") + " of "
                 + text(health, "totalPower") + " is connected, a quorum is "

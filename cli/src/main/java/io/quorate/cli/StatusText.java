@@ -89,7 +89,7 @@ record StatusText(String url, JsonNode all) {
         }
         for (JsonNode absent : health.path("notConnected")) {
             if (absent.path("index").equals(validator.path("index"))) {
-                return "no node with its key is connected";
+                return "nothing comes from a node with its key";
             }
         }
         for (JsonNode silent : health.path("notVoting")) {

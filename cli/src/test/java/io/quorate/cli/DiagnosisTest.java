@@ -174,11 +174,25 @@ class DiagnosisTest {
 
     /** All peers may have removed the blocks that a new node needs. */
     @Test
-    void aNodeThatCannotCatchUpIsNotToldToWait() {
+    void aNodeThatGetsNoBlocksIsNotToldToWaitForEver() {
         health.put("healthy", false).put("finalizing", false).put("syncTarget", 900);
 
         assertThat(diagnosis().lines().get(0)).isEqualTo("No block becomes final.");
-        assertThat(diagnosis().advice()).startsWith("waiting does not help").contains("snapshot");
+        assertThat(diagnosis().advice()).contains("If that lasts").doesNotContain("move db");
+    }
+
+    @Test
+    void aNodeThatHasJustStartedOrIsBehindBlamesNobodyAndKeepsItsBlocks() {
+        health.put("healthy", false).put("finalizing", false).put("reason", "it has just started");
+        assertThat(diagnosis().lines().get(0)).contains("does not see yet");
+        assertThat(diagnosis().advice()).isEqualTo("ask again in some seconds");
+
+        lose("bob", 100);
+        health.put("syncTarget", 900);
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
+
+        health.put("reason", "this node is behind its peers: it is at height 812, and they say 900").remove("syncTarget");
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
     }
 
     @Test

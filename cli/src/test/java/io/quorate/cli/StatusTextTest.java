@@ -46,7 +46,7 @@ class StatusTextTest {
         assertThat(lines())
                 .contains(
                         "  alice      power 100    votes: notarize in view 21, 0 s ago",
-                        "  bob        power 100    no node with its key is connected",
+                        "  bob        power 100    nothing comes from a node with its key",
                         "  charlie    power 100    connected, but has not voted for 812 s");
 
         health.putArray("wrongKey").add(member(1, "bob"));

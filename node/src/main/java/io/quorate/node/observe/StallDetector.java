@@ -22,7 +22,13 @@ public final class StallDetector {
     /** How the reason begins if peers are ahead and do not send the next block. */
     public static final String LEFT_BEHIND = "this node is left behind";
 
-    /** What stands between that reason and its advice. */
+    /** The reason until the height has changed or stood still for long. */
+    public static final String JUST_STARTED = "it has just started";
+
+    /** How the reason begins if peers are ahead, and may yet send the next block. */
+    public static final String BEHIND = "this node is behind its peers";
+
+    /** What stands between {@link #LEFT_BEHIND} and its advice. */
     public static final String ADVICE = "; to do: ";
 
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
@@ -43,8 +49,11 @@ public final class StallDetector {
     /** When the newest final block was made, by the monotonic clock. */
     private long madeNanos;
 
+    /** When the peers were last seen not to be ahead. */
+    private long levelNanos;
+
     private long warnedNanos;
-    private volatile Optional<String> reason = Optional.of("it has just started");
+    private volatile Optional<String> reason = Optional.of(JUST_STARTED);
     private volatile boolean finalizing;
 
     /**
@@ -62,6 +71,7 @@ public final class StallDetector {
         this.chainClock = chainClock;
         this.movedNanos = nanoClock.getAsLong();
         this.madeNanos = movedNanos;
+        this.levelNanos = movedNanos;
         this.warnedNanos = movedNanos;
     }
 
@@ -94,12 +104,14 @@ public final class StallDetector {
         }
         boolean moves = now - movedNanos <= limitNanos;
         finalizing = started && now - madeNanos <= limitNanos;
+        Optional<Long> ahead = heightAhead(peers);
+        levelNanos = ahead.isEmpty() ? now : levelNanos;
         if (finalizing || (started && moves && snapshot.syncTarget().isPresent())) {
             reason = Optional.empty();
+        } else if (ahead.isPresent() && (moves || now - levelNanos <= limitNanos)) {
+            reason = Optional.of(BEHIND + ": it is at height " + height + ", and they say " + ahead.get());
         } else if (started || !moves) {
-            String why = heightAhead(peers)
-                    .filter(ahead -> !moves)
-                    .map(this::leftBehind)
+            String why = ahead.map(this::leftBehind)
                     .orElseGet(() -> explain(snapshot, peers, TimeUnit.NANOSECONDS.toSeconds(now - madeNanos)));
             reason = Optional.of(why);
             if (now - warnedNanos > WARN_INTERVAL_NANOS) {

@@ -182,6 +182,14 @@ class StallDetectorTest {
     }
 
     @Test
+    void peersThatHaveJustConnectedGetTimeToSendBlocks() {
+        assertThat(reasonAmong(7)).startsWith("no block became final");
+
+        detector.check(at(7, VOTES, Optional.empty()), List.of(peerAt(900, Optional.of("bob"))));
+        assertThat(detector.reason()).contains("this node is behind its peers: it is at height 7, and they say 900");
+    }
+
+    @Test
     void noStrangerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
         assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block became final");
     }

@@ -58,8 +58,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean catchesUp() {
-        boolean hasTarget = health.hasNonNull("syncTarget") && (health.path("healthy").asBoolean() || hasJustStarted());
-        return !finalizes() && !signing().isFault() && (hasTarget || reasonAndAdvice()[0].startsWith(StallDetector.BEHIND));
+        boolean hasTarget =
+                health.hasNonNull("syncTarget") && (health.path("healthy").asBoolean() || hasJustStarted());
+        return !finalizes()
+                && !signing().isFault()
+                && (hasTarget || reasonAndAdvice()[0].startsWith(StallDetector.BEHIND));
     }
 
     private boolean hasJustStarted() {
@@ -107,7 +110,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (finalizes() && !hasQuorum()) {
             steps.add(
-                    "check " + missing + ", and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
+                    "check " + missing
+                            + ", and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
             steps.add("start " + missing
                     + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
@@ -152,7 +156,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "ask again in some seconds";
         }
         if (health.hasNonNull("syncTarget")) {
-            return "ask again in 15 s: peers say that they are ahead, and none has sent the block after " + text(health, "finalizedHeight") + " yet. If that lasts, connect this node to one that keeps all blocks";
+            return "ask again in 15 s: peers say that they are ahead, and none has sent the block after "
+                    + text(health, "finalizedHeight")
+                    + " yet. If that lasts, connect this node to one that keeps all blocks";
         }
         if (signing().isStarting()) {
             return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it";
@@ -180,7 +186,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (catchesUp()) {
             // Here too: the validators may have other keys by now.
             return List.of(
-                    "This node catches up: it is at height " + text(health, "finalizedHeight") + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "") + ", and sees then whether blocks become final.",
+                    "This node catches up: it is at height " + text(health, "finalizedHeight")
+                            + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "")
+                            + ", and sees then whether blocks become final.",
                     "to do       " + advice());
         }
         List<String> lines = new ArrayList<>();

@@ -191,7 +191,8 @@ class DiagnosisTest {
         health.put("syncTarget", 900);
         assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
 
-        health.put("reason", "this node is behind its peers: it is at height 812, and they say 900").remove("syncTarget");
+        health.put("reason", "this node is behind its peers: it is at height 812, and they say 900")
+                .remove("syncTarget");
         assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
     }
 

@@ -49,7 +49,8 @@ record Tolerance(ValidatorSet set, int crashes, int liars) {
             // A Byzantine validator may also be silent, so at least as many may crash.
             return crash + "or any " + liars + " of them lie";
         }
-        return crash + (crashes == 0 ? "" : "but ") + "no liar is tolerated: one validator that breaks the rules may halt or"
+        return crash + (crashes == 0 ? "" : "but ")
+                + "no liar is tolerated: one validator that breaks the rules may halt or"
                 + " split the chain; four equal validators tolerate one";
     }
 

@@ -164,7 +164,10 @@ public final class SnapshotSync {
             LOG.info("fetching the state of block {} from {} peers", header.height(), servers.size());
             gap = false;
             fetch(servers);
-            for (PeerId peer : List.copyOf(servers)) {
+            // A stranger that is asked alone can take minutes to fail, and there may be any number of them.
+            for (PeerId peer : servers.stream()
+                    .sorted(Comparator.comparing(peer -> !named.test(peer)))
+                    .toList()) {
                 if (!restoration.isComplete()) {
                     fetchAlone(peer);
                 }
@@ -257,8 +260,10 @@ public final class SnapshotSync {
             }
             boolean late = System.nanoTime() - decide >= 0;
             Optional<Candidate> best = candidates.values().stream()
-                    .filter(each ->
-                            late || (each.peers().size() > 1 && each.peers().containsAll(peers())))
+                    .filter(each -> late
+                            || (each.peers().size() > 1
+                                    && each.peers().containsAll(peers())
+                                    && each.peers().stream().anyMatch(named)))
                     .max(Comparator.comparing((Candidate each) ->
                                     restoration.hasAllOf(each.offer().header()))
                             .thenComparing(each -> !tried.contains(each.offer().header()))

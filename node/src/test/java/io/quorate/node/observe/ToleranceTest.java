@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** consensus.md, Powers and quorums: the line that a node logs when it starts. */
 class ToleranceTest {
-    private static final String NO_LIAR = "no liar is tolerated: one validator that breaks the rules may halt or split the chain;"
-            + " four equal validators tolerate one";
+    private static final String NO_LIAR =
+            "no liar is tolerated: one validator that breaks the rules may halt or split the chain;"
+                    + " four equal validators tolerate one";
 
     private static ValidatorSet set(String powers) {
         List<Validator> validators = new ArrayList<>();

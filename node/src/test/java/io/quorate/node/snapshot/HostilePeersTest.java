@@ -40,6 +40,7 @@ class HostilePeersTest {
     private Offer offered = sample.offer();
 
     private boolean honestIsNamed = true;
+    private boolean hostileIsNamed;
 
     /** Answers at once. */
     private final class Peers implements Network {
@@ -49,7 +50,10 @@ class HostilePeersTest {
         Peers(Restoration restoration, Function<Request, SnapshotContent> hostile) {
             this.hostile = hostile;
             sync = new SnapshotSync(
-                    restoration, this, () -> List.of(HOSTILE, HONEST), peer -> honestIsNamed && peer.equals(HONEST));
+                    restoration,
+                    this,
+                    () -> List.of(HOSTILE, HONEST),
+                    peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed);
         }
 
         @Override
@@ -88,6 +92,7 @@ class HostilePeersTest {
 
     /** Fetches from an honest and a hostile peer, and checks that only the latter is found guilty. */
     private void completesInSpiteOf(Function<Request, SnapshotContent> hostile) throws InterruptedException {
+        hostileIsNamed = true;
         try (BasePath base = BasePath.open(directory);
                 Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
             assertThat(new Peers(restoration, hostile).sync.run()).isTrue();
@@ -99,6 +104,17 @@ class HostilePeersTest {
     @Test
     void aPeerThatLeavesOutAllIsFoundOut() throws InterruptedException {
         completesInSpiteOf(request -> part(request, true, List.of()));
+    }
+
+    /** It could take minutes to fail. It would be penalized then. */
+    @Test
+    void aStrangerIsNotAskedForTheWholeStateBeforeABootnode() throws InterruptedException {
+        try (BasePath base = BasePath.open(directory);
+                Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
+            assertThat(new Peers(restoration, request -> part(request, true, List.of())).sync.run())
+                    .isTrue();
+        }
+        assertThat(penalized).isEmpty();
     }
 
     @Test

@@ -235,6 +235,7 @@ public final class SnapshotSync {
                 restoration.current().map(offer -> offer.header().height()).orElse(Height.ZERO);
         Map<BlockHeader, Candidate> candidates = new HashMap<>();
         Set<PeerId> without = new HashSet<>();
+        Set<PeerId> answered = new HashSet<>();
         while (System.nanoTime() - end < 0) {
             if (System.nanoTime() - query >= 0) {
                 query += QUERY_INTERVAL.toNanos();
@@ -242,6 +243,9 @@ public final class SnapshotSync {
             }
             Received next = next();
             SnapshotContent content = next == null ? new None(Height.ZERO) : read(next);
+            if (next != null) {
+                answered.add(next.peer());
+            }
             if (next != null && content instanceof None) {
                 decide = without.isEmpty() ? System.nanoTime() + SECOND.toNanos() : decide;
                 without.add(next.peer());
@@ -258,7 +262,11 @@ public final class SnapshotSync {
                         .peers()
                         .add(next.peer());
             }
-            boolean late = System.nanoTime() - decide >= 0;
+            // Strangers can keep a bootnode from answering a newcomer for some seconds, and would then choose the
+            // snapshot.
+            boolean waitsForNamed = System.nanoTime() - (end - SEARCH.toNanos() / 2) < 0
+                    && !answered.containsAll(peers().stream().filter(named).toList());
+            boolean late = System.nanoTime() - decide >= 0 && !waitsForNamed;
             Optional<Candidate> best = candidates.values().stream()
                     .filter(each -> late
                             || (each.peers().size() > 1

@@ -41,6 +41,7 @@ class HostilePeersTest {
 
     private boolean honestIsNamed = true;
     private boolean hostileIsNamed;
+    private int unansweredQueries;
 
     /** Answers at once. */
     private final class Peers implements Network {
@@ -60,6 +61,9 @@ class HostilePeersTest {
         public void send(PeerId peer, Message message) {
             SnapshotContent question = SnapshotContent.decode(((SnapshotMessage) message).content());
             sent.add(question);
+            if (peer.equals(HONEST) && question instanceof Query && unansweredQueries-- > 0) {
+                return;
+            }
             SnapshotContent answer = peer.equals(HOSTILE) ? offered : sample.offer();
             if (question instanceof Request request) {
                 answer = peer.equals(HOSTILE) ? hostile.apply(request) : part(request);
@@ -151,6 +155,7 @@ class HostilePeersTest {
     @Test
     void aStrangerThatOffersTheNewestSnapshotAndHasNoneIsNotPreferred() throws InterruptedException {
         offered = sample.offer(SnapshotSample.HEIGHT.next());
+        unansweredQueries = 8; // the bootnode is busy for longer than a node waits for a second offer
         try (BasePath base = BasePath.open(directory);
                 Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
             assertThat(new Peers(restoration, request -> new None(request.height())).sync.run())

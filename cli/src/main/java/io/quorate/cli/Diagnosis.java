@@ -86,14 +86,20 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "ask a running node (--rpc) whether blocks become final";
         }
         if (signing() == NodeSigning.WRONG_KEY) {
-            return KeyCheck.ADVICE;
+            boolean halted =
+                    !health.path("finalizing").asBoolean() && !missing().isEmpty();
+            return (halted
+                            ? "no block becomes final here, so first start " + missing()
+                                    + ", or mend the network; then "
+                            : "")
+                    + KeyCheck.ADVICE;
         }
         if (signing() == NodeSigning.SILENCED) {
             return "two nodes have this validator's key: stop the wrong one for good. If this one is the right one, then stop it"
                     + " too, run 'quorate key protection resume', and start it again; without that it signs again in the next epoch";
         }
         if (catchesUp()) {
-            return "wait: it is catching up, and joins in by itself";
+            return "wait: it is catching up; ask again in 15 s, to see whether its peers still have the blocks that it lacks";
         }
         List<String> steps = new ArrayList<>();
         for (JsonNode banned : health.path("banned")) {
@@ -143,8 +149,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     /** What to do if no block becomes final. */
     private String cure(String missing) {
         if (health.path("peers").asInt() == 0 && set.path("validators").size() > 1) {
-            return "start the other validators; if they run, this node's log says why it does not connect: --bootnodes must name"
-                    + " the address and peer id of one, with the same genesis file, and no firewall between them";
+            return "start the other validators; if they run, see that --bootnodes names"
+                    + " the address and peer id of one, that it has the same genesis file, and that no firewall is between them; the log shows attempts that failed";
         }
         if (!hasQuorum()) {
             return "start " + missing + ", or mend the network between them and this node: "

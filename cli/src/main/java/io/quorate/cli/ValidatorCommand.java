@@ -42,9 +42,15 @@ record ValidatorCommand(Terminal terminal) {
             header = "Show the validators: power, weight, reputation, age and status.",
             footer = {"", "Example:", "  quorate validator status"})
     int status(@Mixin ClientOptions node) throws InterruptedException {
-        JsonNode result = node.client().call("consensus.validators");
+        RpcClient client = node.client();
+        JsonNode result = client.call("consensus.validators");
         if (node.printed(result, terminal)) {
             return 0;
+        }
+        JsonNode health = client.call("consensus.health");
+        if (!health.path("finalizing").asBoolean()) {
+            terminal.show(
+                    "as of block " + text(health, "finalizedHeight") + ", which may be old: see quorate diagnose");
         }
         terminal.show("epoch " + text(result, "epoch") + ", power "
                 + text(result, "totalPower") + ", a quorum is "

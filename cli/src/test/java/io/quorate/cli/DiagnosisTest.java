@@ -66,6 +66,10 @@ class DiagnosisTest {
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines().get(0)).contains("lacks the key");
         assertThat(diagnosis().advice()).contains("A key is lost").doesNotContain("start bob");
+
+        health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
+        lose("charlie", 100);
+        assertThat(diagnosis().advice()).startsWith("no block becomes final here, so first start charlie,");
     }
 
     @Test

@@ -54,7 +54,11 @@ class HealthTest {
                                     "diagnose", "--rpc", alice.client().url().toString())
                             .status())
                     .isEqualTo(1);
-            assertThat(testNetwork.process(alice).out()).contains("not connected: bob, charlie");
+            // The warning comes at most every 10 s, and a slow start may have caused one just before.
+            Await.until(
+                    "the warning",
+                    () -> testNetwork.process(alice).out(),
+                    () -> testNetwork.process(alice).out().contains("not connected: bob, charlie"));
 
             testNetwork.start(bob);
             testNetwork.awaitStatus(alice, "/health", 200);

@@ -143,6 +143,11 @@ public final class VotingActivity implements Observer {
                 voters.keySet().removeIf(key -> set.indexOf(key).isEmpty());
             }
         }
-        voters.put(set.get(voter).key(), new Voter(now, round.equals(newest) ? Optional.empty() : now));
+        // A validator that has voted in the newest round is not overtaken, whatever older votes of it still come.
+        PublicKey key = set.get(voter).key();
+        Voter before = voters.get(key);
+        boolean isLevel =
+                round.equals(newest) || (before != null && before.overtaken().isEmpty());
+        voters.put(key, new Voter(now, isLevel ? Optional.empty() : now));
     }
 }

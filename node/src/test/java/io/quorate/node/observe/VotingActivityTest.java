@@ -79,6 +79,17 @@ class VotingActivityTest {
         assertThat(silence(2)).contains(Duration.ofSeconds(301));
     }
 
+    /** A node that catches up on a halted chain gets the votes of its last view first, and old certificates after them. */
+    @Test
+    void anOldVoteThatComesLateMakesNobodySilent() {
+        vote(Round.of(1, 9), 0, 1);
+        vote(Round.of(1, 2), 0, 1, 2);
+        pass(Duration.ofMinutes(5));
+
+        assertThat(silence(0)).isEmpty();
+        assertThat(silence(2)).isPresent();
+    }
+
     @Test
     void inViewsOfHalfAMinuteALateVoteIsNoSilence() {
         vote(Round.of(1, 1), 0, 1, 2, 3);

@@ -57,9 +57,10 @@ final class OpenLoop implements LoadGenerator {
     @Override
     public void stop() {
         if (!stopped) {
-            sendDue(timeline.nanos()); // these wait only for their batch
+            long now = timeline.nanos();
+            sendDue(now); // these wait only for their batch
             stopped = true;
-            unsent = sendSchedule.dueBy(timeline.nanos()) - sent;
+            unsent = sendSchedule.dueBy(now) - sent;
         }
     }
 

@@ -51,6 +51,30 @@ class OpenLoopTest {
     }
 
     @Test
+    void whatFallsDueWhileTheLastBatchIsSentIsNotCountedAsUnsent() {
+        Timeline running = new Timeline() {
+            private long passed;
+
+            @Override
+            public long nanos() {
+                passed += MILLI;
+                return timeline.nanos() + passed;
+            }
+
+            @Override
+            public void at(long nanos, Runnable task) {
+                timeline.at(nanos, task);
+            }
+        };
+        OpenLoop load = new OpenLoop(running, List.of(link(1_000, SECOND)), this::next, recorder, 0, 5_000);
+
+        load.start();
+        load.stop();
+
+        assertThat(load.unsent()).isZero();
+    }
+
+    @Test
     void transactionsAreBatchedAndTheNodesTakeTurns() {
         VirtualLink one = link(1_000, MILLI);
         VirtualLink other = link(1_000, MILLI);

@@ -7,6 +7,8 @@ import io.quorate.node.observe.NodeSigning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.StreamSupport;
 
 /**
  * Shows a node on one screen. Of each validator it tells whether it is connected, and whether it votes.
@@ -79,23 +81,24 @@ record StatusText(String url, JsonNode all) {
                         Locale.ROOT, "  %-10s power %-6s %s", member(each), text(each, "power"), activity(each))));
     }
 
+    /** A validator's entry in a list of {@code consensus.health}. */
+    private Optional<JsonNode> listed(String list, JsonNode validator) {
+        return StreamSupport.stream(all.path("health").path(list).spliterator(), false)
+                .filter(entry -> entry.path("index").equals(validator.path("index")))
+                .findFirst();
+    }
+
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
-        JsonNode health = all.path("health");
-        for (JsonNode wrong : health.path("wrongKey")) {
-            if (wrong.path("index").equals(validator.path("index"))) {
-                return "runs, but not with the key that the chain names for it";
-            }
+        if (listed("wrongKey", validator).isPresent()) {
+            return "runs, but not with the key that the chain names for it";
         }
-        for (JsonNode absent : health.path("notConnected")) {
-            if (absent.path("index").equals(validator.path("index"))) {
-                return "nothing comes from a node with its key";
-            }
+        if (listed("notConnected", validator).isPresent()) {
+            return "nothing comes from a node with its key";
         }
-        for (JsonNode silent : health.path("notVoting")) {
-            if (silent.path("index").equals(validator.path("index"))) {
-                return "connected, but has not voted for " + seconds(silent.path("silentMillis"));
-            }
+        Optional<JsonNode> silent = listed("notVoting", validator);
+        if (silent.isPresent()) {
+            return "connected, but has not voted for " + seconds(silent.get().path("silentMillis"));
         }
         JsonNode vote = validator.path("lastVote");
         return vote.isMissingNode()

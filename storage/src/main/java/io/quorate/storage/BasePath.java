@@ -233,7 +233,7 @@ public final class BasePath implements AutoCloseable {
             refuseUnmarkedData(root);
             writeDurably(root, FORMAT_FILE, known + "\n");
         } catch (IOException e) {
-            throw new StorageException("cannot read " + file + advised(reason(e)), e);
+            throw new StorageException("cannot read " + file + advised(e), e);
         }
     }
 
@@ -256,7 +256,7 @@ public final class BasePath implements AutoCloseable {
                             + "\") or choose another --base-path");
                 }
             } catch (IOException e) {
-                throw new StorageException("cannot read " + data + advised(reason(e)), e);
+                throw new StorageException("cannot read " + data + advised(e), e);
             }
         }
     }
@@ -296,6 +296,10 @@ public final class BasePath implements AutoCloseable {
                 + (denied
                         ? "give all files of the base path to the user who runs the node (chown -R)"
                         : "check the disk and its free space");
+    }
+
+    static String advised(IOException e) {
+        return advised(reason(e));
     }
 
     /** The reason of an exception in words. The message of a file system exception may be only a path. */

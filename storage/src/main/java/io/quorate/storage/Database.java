@@ -381,7 +381,7 @@ final class Database implements AutoCloseable {
             // After a crash it may be a second name of a table that is in use.
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new StorageException("cannot delete " + file + BasePath.advised(BasePath.reason(e)), e);
+            throw new StorageException("cannot delete " + file + BasePath.advised(e), e);
         }
         change(() -> {
             try (EnvOptions environment = new EnvOptions();
@@ -412,7 +412,7 @@ final class Database implements AutoCloseable {
                 // Reading is the purpose.
             }
         } catch (IOException e) {
-            throw new StorageException("cannot read " + file + BasePath.advised(BasePath.reason(e)), e);
+            throw new StorageException("cannot read " + file + BasePath.advised(e), e);
         }
     }
 

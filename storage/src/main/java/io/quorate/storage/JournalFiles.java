@@ -37,8 +37,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
             marker.write(journal);
             return segment;
         } catch (IOException e) {
-            throw new StorageException(
-                    "cannot open the signing journal " + describe() + BasePath.advised(BasePath.reason(e)), e);
+            throw new StorageException("cannot open the signing journal " + describe() + BasePath.advised(e), e);
         }
     }
 

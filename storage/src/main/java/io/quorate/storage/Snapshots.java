@@ -56,8 +56,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             }
             return new Taken(named, head);
         } catch (IOException e) {
-            throw new StorageException(
-                    "cannot make a snapshot in " + directory + BasePath.advised(BasePath.reason(e)), e);
+            throw new StorageException("cannot make a snapshot in " + directory + BasePath.advised(e), e);
         }
     }
 

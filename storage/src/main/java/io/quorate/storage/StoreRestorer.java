@@ -225,7 +225,7 @@ public final class StoreRestorer implements AutoCloseable {
     }
 
     private static StorageException failed(Path path, IOException e) {
-        return new StorageException("cannot write " + path + BasePath.advised(BasePath.reason(e)), e);
+        return new StorageException("cannot write " + path + BasePath.advised(e), e);
     }
 
     @Override

@@ -151,12 +151,11 @@ final class OutboundQueue {
     }
 
     private boolean tryAddBulk(Queued message) {
-        boolean isStranger = stranger.getAsBoolean();
         int size = message.bytes.length;
-        if (!budget.tryTake(size, isStranger)) {
+        if (!budget.tryTake(size, stranger.getAsBoolean())) {
             return false;
         }
-        if (!bulk.tryAdd(message, isStranger ? Math.min(bulk.maxBytes, BulkBudget.STRANGER_BYTES) : bulk.maxBytes)) {
+        if (!tryAdd(bulk, message)) {
             budget.release(size);
             return false;
         }

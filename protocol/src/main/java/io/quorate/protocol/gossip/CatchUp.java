@@ -230,12 +230,9 @@ public final class CatchUp {
         ask(next, head.next(), range(set));
     }
 
-    /** How many blocks to ask for. No scheme has signatures of more than twice the length of its keys. */
+    /** How many blocks to ask for. */
     private static int range(ValidatorSet set) {
-        int certificate = set.validators().stream()
-                .mapToInt(validator -> 2 * validator.key().length())
-                .sum();
-        return Math.max(1, Math.min(RANGE, CERTIFICATES_BYTES / certificate));
+        return Math.max(1, Math.min(RANGE, CERTIFICATES_BYTES / set.maxSignatureBytes()));
     }
 
     private static PeerId after(Optional<PeerId> last, List<PeerId> candidates) {

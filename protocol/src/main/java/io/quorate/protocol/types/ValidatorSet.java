@@ -80,6 +80,13 @@ public final class ValidatorSet {
         return validators.size();
     }
 
+    /** Most bytes that one signature of each validator takes. No scheme has signatures of more than twice its keys' length. */
+    public int maxSignatureBytes() {
+        return validators().stream()
+                .mapToInt(validator -> 2 * validator.key().length())
+                .sum();
+    }
+
     /** Whether the index names a member. */
     public boolean contains(ValidatorIndex index) {
         return index.number() < validators.size();

@@ -99,11 +99,7 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
 
     /** What a block takes on disk without its transactions, in bytes: its header, and about two signatures of each validator. */
     public static long blockBytes(ValidatorSet set) {
-        // No scheme has signatures of more than twice the length of its keys.
-        return HEADER_BYTES
-                + set.validators().stream()
-                        .mapToLong(validator -> 4L * validator.key().length())
-                        .sum();
+        return HEADER_BYTES + 2L * set.maxSignatureBytes();
     }
 
     /**

@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -134,18 +135,22 @@ public final class LeaderClocks implements Observer {
     }
 
     @Override
-    public synchronized void proposed(Round round, Block block) {
+    public synchronized void proposed(Round round, ValidatorIndex leader, Block block) {
         long now = clock.millis();
         long time = block.header().time().millis();
         Long parent = times.get(block.header().parent());
         boolean isNew = times.putIfAbsent(block.id(), time) == null;
-        Optional<ValidatorSet> set = sets.apply(block.header().epoch());
-        if (!isNew || parent == null || set.isEmpty()) {
+        Optional<ValidatorSet> set = sets.apply(round.epoch());
+        // A block that names another proposer is invalid, or was made earlier and is proposed again.
+        if (!isNew
+                || parent == null
+                || set.isEmpty()
+                || !block.header().proposer().equals(leader)) {
             return;
         }
         validators = set.get().size();
         samples.keySet().removeIf(key -> set.get().indexOf(key).isEmpty());
-        PublicKey proposer = set.get().get(block.header().proposer()).key();
+        PublicKey proposer = set.get().get(leader).key();
         if (!self.test(proposer)) {
             Deque<Sample> last = samples.computeIfAbsent(proposer, unused -> new ArrayDeque<>());
             Sample sample = new Sample(now, time - now, time > parent);

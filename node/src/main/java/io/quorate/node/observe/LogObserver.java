@@ -77,11 +77,11 @@ public final class LogObserver implements Observer {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
         LOG.warn(
                 "view {}: the proposal of {} is invalid and was nullified: {}",
                 round,
-                names.of(block.header().epoch(), block.header().proposer()),
+                names.of(round.epoch(), leader),
                 reason);
     }
 

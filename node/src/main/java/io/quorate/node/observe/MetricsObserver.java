@@ -125,7 +125,7 @@ public final class MetricsObserver implements Observer {
     }
 
     @Override
-    public void proposed(Round round, Block block) {
+    public void proposed(Round round, ValidatorIndex leader, Block block) {
         proposals.putIfAbsent(block.id(), nanos.getAsLong());
     }
 
@@ -164,9 +164,8 @@ public final class MetricsObserver implements Observer {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
-        metrics.invalidProposals.add(
-                1, names.of(block.header().epoch(), block.header().proposer()));
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+        metrics.invalidProposals.add(1, names.of(round.epoch(), leader));
     }
 
     /** consensus.md, Persist before send: a vote that contradicts the journal is not signed. */

@@ -13,18 +13,42 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** Forwards events to several observers, in order. */
-public record Observers(List<Observer> all) implements Observer {
-    public Observers {
-        all = List.copyOf(all);
+/**
+ * Forwards events to several observers, in order. Events carry what hostile validators have signed. So an observer that
+ * throws loses that event and nothing else: the node goes on. Used by the replica's thread only.
+ */
+public final class Observers implements Observer {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    private final List<Observer> all;
+
+    /** The kinds of observers that have failed. Only the first failure of each is an error in the log. */
+    private final Set<String> failed = new HashSet<>();
+
+    public Observers(List<Observer> all) {
+        this.all = List.copyOf(all);
     }
 
     private void forEach(Consumer<Observer> event) {
-        all.forEach(event);
+        for (Observer observer : all) {
+            try {
+                event.accept(observer);
+            } catch (RuntimeException e) {
+                String name = observer.getClass().getSimpleName();
+                LOG.atLevel(failed.add(name) ? Level.ERROR : Level.DEBUG)
+                        .setCause(e)
+                        .log("{} missed an event, which is a bug: please report it. The node goes on", name);
+            }
+        }
     }
 
     @Override
@@ -33,8 +57,8 @@ public record Observers(List<Observer> all) implements Observer {
     }
 
     @Override
-    public void proposed(Round round, Block block) {
-        forEach(observer -> observer.proposed(round, block));
+    public void proposed(Round round, ValidatorIndex leader, Block block) {
+        forEach(observer -> observer.proposed(round, leader, block));
     }
 
     @Override
@@ -63,8 +87,8 @@ public record Observers(List<Observer> all) implements Observer {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
-        forEach(observer -> observer.invalid(round, block, reason));
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+        forEach(observer -> observer.invalid(round, leader, block, reason));
     }
 
     @Override

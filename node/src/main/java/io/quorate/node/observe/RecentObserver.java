@@ -81,7 +81,7 @@ public final class RecentObserver implements Observer {
     }
 
     @Override
-    public void proposed(Round round, Block block) {
+    public void proposed(Round round, ValidatorIndex leader, Block block) {
         long now = nanos.getAsLong();
         proposals.putIfAbsent(block.id(), now);
         events.add(new Event.ProposalSeen(round, now));

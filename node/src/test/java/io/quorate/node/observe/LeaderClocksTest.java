@@ -54,6 +54,10 @@ class LeaderClocksTest {
     }
 
     private void propose(LeaderClocks clocks, int leader, int ahead) {
+        propose(clocks, leader, leader, ahead);
+    }
+
+    private void propose(LeaderClocks clocks, int leader, int named, int ahead) {
         millis += 1_000;
         // consensus.md, Blocks and execution: the later of the parent's time and the proposer's clock
         parentTime = Math.max(parentTime, millis + ahead * 1_000L);
@@ -63,7 +67,7 @@ class LeaderClocksTest {
                 new Epoch(1),
                 new Height(++height),
                 parent,
-                new ValidatorIndex(leader),
+                new ValidatorIndex(named),
                 new BlockTime(parentTime),
                 0,
                 0,
@@ -74,7 +78,7 @@ class LeaderClocksTest {
                 Hash.ZERO,
                 Hash.ZERO);
         parent = header.id();
-        clocks.proposed(Round.of(1, height), Block.of(header, List.of()));
+        clocks.proposed(Round.of(1, height), new ValidatorIndex(leader), Block.of(header, List.of()));
     }
 
     private static Map<String, Long> wrong(LeaderClocks clocks) {
@@ -171,5 +175,17 @@ class LeaderClocksTest {
             assertThat(wrong(clocks)).isEmpty();
         }
         assertThat(clocks.offsets().isOwnWrong()).isTrue();
+    }
+
+    @Test
+    void aLeaderThatNamesAnotherProposerMeasuresNobody() {
+        LeaderClocks clocks = seenBy(0, 0, 0, 0, 0);
+
+        for (int view = 0; view < 10; view++) {
+            propose(clocks, 1, 99, 60);
+            propose(clocks, 1, 2, 60);
+        }
+
+        assertThat(wrong(clocks)).isEmpty();
     }
 }

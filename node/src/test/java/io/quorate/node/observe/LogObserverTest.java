@@ -11,6 +11,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,9 +74,9 @@ class LogObserverTest {
     /** A block with a wrong state root creates no evidence, so only this line and a metric report it. */
     @Test
     void anInvalidProposalIsLoggedWithProposerAndReason() {
-        observer.invalid(Round.of(1, 7), EmptyBlocks.at(7), "state root ab, not cd");
+        observer.invalid(Round.of(1, 7), new ValidatorIndex(1), EmptyBlocks.at(7), "state root ab, not cd");
         assertThat(log.lines())
-                .containsExactly("view 1/7: the proposal of alice is invalid and was nullified: state root ab, not cd");
+                .containsExactly("view 1/7: the proposal of bob is invalid and was nullified: state root ab, not cd");
     }
 
     @Test

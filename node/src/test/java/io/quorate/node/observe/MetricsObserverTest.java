@@ -87,7 +87,7 @@ class MetricsObserverTest {
         Round round = Round.of(1, number);
         observer.entered(round, validator((int) (number % 4)), Optional.empty());
         Block block = EmptyBlocks.at(number);
-        observer.proposed(round, block);
+        observer.proposed(round, new ValidatorIndex(1), block);
         Subject subject = Subject.notarize(round, new View(number - 1), block.id());
         Signers signers = Signers.none(4);
         pass(Duration.ofMillis(20));
@@ -185,10 +185,10 @@ class MetricsObserverTest {
     @Test
     void evidenceIsCountedByKind() {
         observer.accused(equivocation(1, 1));
-        observer.invalid(Round.of(1, 1), EmptyBlocks.at(1), "its state root is another");
+        observer.invalid(Round.of(1, 1), new ValidatorIndex(1), EmptyBlocks.at(1), "its state root is another");
         assertThat(metrics.scrape())
                 .contains("byzantine_nodes_detected_total{reason=\"Equivocation\"} 1.0\n")
-                .contains("consensus_invalid_proposals_total{proposer=\"v0\"} 1.0\n");
+                .contains("consensus_invalid_proposals_total{proposer=\"v1\"} 1.0\n");
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.quorate.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.types.Height;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -31,5 +33,24 @@ class ObserversTest {
         }
 
         assertThat(calls).isEqualTo(expected).hasSizeGreaterThan(20);
+    }
+
+    @Test
+    void anObserverThatThrowsStopsNeitherTheReplicaNorTheOthers() {
+        Observer broken = new Observer() {
+            @Override
+            public void halted(Height height) {
+                throw new IndexOutOfBoundsException(99);
+            }
+        };
+        Observers both = new Observers(List.of(broken, named("second")));
+
+        try (LogCapture log = new LogCapture("quorate.node")) {
+            both.halted(Height.ZERO);
+            both.halted(Height.ZERO);
+
+            assertThat(log.lines()).hasSize(1);
+        }
+        assertThat(calls).containsExactly("second halted", "second halted");
     }
 }

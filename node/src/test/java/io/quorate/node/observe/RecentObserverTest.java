@@ -68,7 +68,7 @@ class RecentObserverTest {
         advance(5);
         observer.entered(round, validator(2), Optional.empty());
         advance(10);
-        observer.proposed(round, block);
+        observer.proposed(round, new ValidatorIndex(1), block);
         advance(2);
         count(notarize, 0);
         advance(1);
@@ -99,9 +99,9 @@ class RecentObserverTest {
     @Test
     void theLatencyOfABlockCountsFromItsProposal() {
         Block proposed = EmptyBlocks.at(1);
-        observer.proposed(Round.of(1, 1), proposed);
+        observer.proposed(Round.of(1, 1), new ValidatorIndex(1), proposed);
         advance(4);
-        observer.proposed(Round.of(1, 2), proposed);
+        observer.proposed(Round.of(1, 2), new ValidatorIndex(1), proposed);
         advance(4);
         finish(Round.of(1, 2), proposed);
         finish(Round.of(1, 3), EmptyBlocks.at(2));
@@ -115,7 +115,7 @@ class RecentObserverTest {
     void theNumberOfRecordedEventsIsLimited() {
         for (int i = 0; i < 3 * RecentObserver.EVENTS; i++) {
             observer.entered(Round.of(1, i + 1), validator(0), Optional.empty());
-            observer.proposed(Round.of(1, i + 1), EmptyBlocks.at(i % 1_000));
+            observer.proposed(Round.of(1, i + 1), new ValidatorIndex(1), EmptyBlocks.at(i % 1_000));
         }
         // The last 256 proposals were of heights 32 to 287.
         for (int height = 1; height <= 400; height++) {

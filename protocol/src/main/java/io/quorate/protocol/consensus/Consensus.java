@@ -453,7 +453,7 @@ public final class Consensus {
         }
         if (judgement instanceof Voter.Judgement.Invalid invalid) {
             state.recordInvalid();
-            effects.invalid(proposal.round(), proposal.block(), invalid.reason());
+            effects.invalid(proposal, invalid.reason());
             tree.checked(proposal.block().id())
                     .ifPresent(block -> equivocations.onProposal(epoch, state, proposal.vote(), block));
         } else if (judgement instanceof Voter.Judgement.NeedsCertificate needs) {

@@ -88,7 +88,7 @@ public interface Effects {
     void counted(Vote vote);
 
     /** Called when a proposal is invalid, so that the view will be nullified. */
-    void invalid(Round round, Block block, String reason);
+    void invalid(Proposal proposal, String reason);
 
     /**
      * Called when this replica leads a round but could not execute its own block, which is a bug. The culprit must be

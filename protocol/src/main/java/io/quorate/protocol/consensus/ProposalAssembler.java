@@ -74,7 +74,7 @@ final class ProposalAssembler {
     void refuse(ViewState state, Proposal proposal) {
         if (!state.invalid() && !state.proposalSeen()) {
             state.recordInvalid();
-            effects.invalid(proposal.round(), proposal.block(), "its header is over the limits");
+            effects.invalid(proposal, "its header is over the limits");
         }
     }
 }

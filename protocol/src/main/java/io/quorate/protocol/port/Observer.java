@@ -19,8 +19,11 @@ public interface Observer {
     /** A view was entered; {@code leader} leads it. */
     default void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {}
 
-    /** A proposal of this round was seen for the first time, or made by this replica. */
-    default void proposed(Round round, Block block) {}
+    /**
+     * A proposal of this round was seen for the first time, or made by this replica. Only the leader's signature is
+     * checked: every field of the header may be a lie.
+     */
+    default void proposed(Round round, ValidatorIndex leader, Block block) {}
 
     /** This replica cast a vote. */
     default void cast(Vote vote) {}
@@ -40,8 +43,8 @@ public interface Observer {
     /** This replica refused to sign a vote, since it would contradict an earlier one. */
     default void refused(Subject subject, String reason) {}
 
-    /** A proposal was found invalid. */
-    default void invalid(Round round, Block block, String reason) {}
+    /** The proposal that {@code leader} signed was found invalid. Its header may name anybody. */
+    default void invalid(Round round, ValidatorIndex leader, Block block, String reason) {}
 
     /**
      * This replica leads a round but could not execute its own block, which is a bug. The culprit is dropped from the

@@ -216,7 +216,7 @@ final class ConsensusEffects implements Effects {
         Optional<Vote> vote = sign(subject);
         vote.ifPresent(signed -> {
             repeat(new Proposal(block, signed), entry);
-            outbox.afterwards(() -> observer.proposed(subject.round(), block));
+            outbox.afterwards(() -> observer.proposed(subject.round(), signed.validator(), block));
             outbox.afterwards(() -> observer.cast(signed));
         });
         return vote;
@@ -286,7 +286,7 @@ final class ConsensusEffects implements Effects {
     @Override
     public void seen(Proposal proposal, ValidatorIndex nextLeader) {
         relay.add(proposal, nextLeader);
-        observer.proposed(proposal.round(), proposal.block());
+        observer.proposed(proposal.round(), proposal.vote().validator(), proposal.block());
     }
 
     @Override
@@ -394,8 +394,8 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
-        observer.invalid(round, block, reason);
+    public void invalid(Proposal proposal, String reason) {
+        observer.invalid(proposal.round(), proposal.vote().validator(), proposal.block(), reason);
     }
 
     @Override

@@ -373,7 +373,7 @@ final class Solo implements Network {
             }
 
             @Override
-            public void invalid(Round round, Block block, String reason) {
+            public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
                 record("invalid " + name(block.id()));
             }
 

@@ -73,7 +73,7 @@ final class Distortions {
     static void proposeInvalid(Liar self, int to, Message message, Consumer<Message> out) {
         propose(self, message, out, honest -> switch ((int)
                 (honest.round().view().number() % 3)) {
-            case 0 -> Forgery.wrongProposer(honest.block(), self.nodes());
+            case 0 -> Forgery.wrongProposer(honest.block());
             case 1 -> Forgery.early(honest.block());
             default -> Forgery.wrongSet(honest.block());
         });

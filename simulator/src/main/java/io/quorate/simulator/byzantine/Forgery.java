@@ -93,9 +93,9 @@ final class Forgery {
         return changed(block, draft -> draft.stateRoot = Sha256.hash(draft.stateRoot.toBytes()));
     }
 
-    /** The block with another proposer. */
-    static Block wrongProposer(Block block, int nodes) {
-        return changed(block, draft -> draft.proposer = new ValidatorIndex((draft.proposer.number() + 1) % nodes));
+    /** The block with the next proposer. After the last one, that is nobody in the set. */
+    static Block wrongProposer(Block block) {
+        return changed(block, draft -> draft.proposer = new ValidatorIndex(draft.proposer.number() + 1));
     }
 
     /** The block with a time before its parent's. */

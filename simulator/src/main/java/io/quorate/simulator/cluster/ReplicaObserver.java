@@ -75,7 +75,7 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void proposed(Round round, Block block) {
+    public void proposed(Round round, ValidatorIndex leader, Block block) {
         world.report(observer -> observer.proposed(world.queue().now(), node.number(), round, block));
     }
 
@@ -108,7 +108,7 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
         if (node.isHonest()) {
             world.checker().invalid(node.validator(), round, block, reason);
         }

@@ -243,7 +243,7 @@ final class ExplorerReplica implements Network, Observer {
     }
 
     @Override
-    public void invalid(Round round, Block block, String reason) {
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
         // The leaders of later epochs depend on the block that starts them.
         if (honest && round.epoch().number() == 1) {
             checker.invalid(validator, explorerChain.leader(round.view().number()), round, block, reason);

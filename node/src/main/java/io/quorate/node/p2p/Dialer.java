@@ -73,7 +73,14 @@ final class Dialer {
     /**
      * When dialling a site failed last. Anybody can make up peers at any site, so a node must not dial each of them there.
      */
-    private final Map<Multiaddr, Long> failedSites = BoundedMap.ofNewest(MAX_FAILED_SITES);
+    private final Map<Site, Long> failedSites = BoundedMap.ofNewest(MAX_FAILED_SITES);
+
+    /** An address without its peer id. Unlike a {@link Multiaddr} it checks nothing, so it is cheap to make. */
+    private record Site(Multiaddr.Protocol protocol, String host, int port) {
+        Site(Multiaddr address) {
+            this(address.protocol(), address.host(), address.port());
+        }
+    }
 
     private long candidatesDialled;
 
@@ -286,7 +293,7 @@ final class Dialer {
     }
 
     private boolean hasFailed(Multiaddr address, long now) {
-        Long failed = failedSites.get(address.site());
+        Long failed = failedSites.get(new Site(address));
         return failed != null && now - failed < config.times().redialLongest().toNanos();
     }
 
@@ -305,8 +312,8 @@ final class Dialer {
         long now = System.nanoTime();
         target.dialling = false;
         if (outcome == Handshake.Outcome.FAILED || outcome == Handshake.Outcome.HOPELESS) {
-            failedSites.remove(address.site()); // the map drops the entries inserted first
-            failedSites.put(address.site(), now);
+            failedSites.remove(new Site(address)); // the map drops the entries inserted first
+            failedSites.put(new Site(address), now);
         }
         switch (outcome) {
             case OPEN -> {

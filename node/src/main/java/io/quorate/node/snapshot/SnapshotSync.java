@@ -168,7 +168,7 @@ public final class SnapshotSync {
             for (PeerId peer : servers.stream()
                     .sorted(Comparator.comparing(peer -> !named.test(peer)))
                     .toList()) {
-                if (!restoration.isComplete()) {
+                if (!restoration.isComplete() && peers().contains(peer)) {
                     fetchAlone(peer);
                 }
             }
@@ -348,7 +348,8 @@ public final class SnapshotSync {
                 if (System.nanoTime() - open.getValue().since() > ANSWER.toNanos()) {
                     asked.remove(open.getKey());
                     waiting.addFirst(open.getValue().range());
-                    if (from.size() > 1) {
+                    // A stranger that is asked alone gets no second try while others wait for their turn.
+                    if (from.size() > 1 || (alone && servers.size() > 1 && !named.test(open.getKey()))) {
                         remove(open.getKey(), from);
                     }
                 }

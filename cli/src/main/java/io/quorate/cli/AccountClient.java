@@ -131,10 +131,10 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
             List.of(operations).forEach(builder::add);
             Transaction transaction = builder.sign(account);
             if (!(node.submit(transaction, WAIT) instanceof Submission.Final answer)) {
-                throw OperatorException.failure("the transaction " + transaction.id()
-                        + " is not final yet, and may still become so until "
+                throw OperatorException.failure("the node has not seen the transaction " + transaction.id()
+                        + " become final; it can do so until "
                         + Instant.ofEpochMilli(transaction.expiry().millis())
-                        + ": see quorate receipt --tx ID --expiry TIME");
+                        + ": see quorate diagnose, and quorate receipt --tx ID --expiry TIME");
             }
             long height = answer.height().number();
             Receipt receipt = answer.receipt();

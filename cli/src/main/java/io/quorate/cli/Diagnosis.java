@@ -5,6 +5,7 @@ import static io.quorate.cli.CliJson.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.NodeSigning;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.StallDetector;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,13 +61,15 @@ record Diagnosis(JsonNode health, JsonNode set) {
     private boolean catchesUp() {
         boolean hasTarget =
                 health.hasNonNull("syncTarget") && (health.path("healthy").asBoolean() || hasJustStarted());
-        return !finalizes()
-                && !signing().isFault()
-                && (hasTarget || reasonAndAdvice()[0].startsWith(StallDetector.BEHIND));
+        return !finalizes() && !signing().isFault() && (hasTarget || is(Progress.BEHIND));
     }
 
     private boolean hasJustStarted() {
-        return reasonAndAdvice()[0].equals(StallDetector.JUST_STARTED);
+        return is(Progress.STARTING);
+    }
+
+    private boolean is(Progress progress) {
+        return text(health, "progress").equals(progress.name());
     }
 
     private String[] reasonAndAdvice() {
@@ -74,8 +77,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean isLeftBehind() {
-        String[] parts = reasonAndAdvice();
-        return parts.length == 2 && parts[0].startsWith(StallDetector.LEFT_BEHIND);
+        // A fault of signing takes the place of the reason.
+        return is(Progress.LEFT_BEHIND) && reasonAndAdvice().length == 2;
     }
 
     String advice() {
@@ -111,10 +114,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     + " the same question (--rpc); if its key is lost, see docs/recovery.md");
         }
         String missing = missing();
-        if (!steps.isEmpty() && missing.isEmpty() && !hasQuorum()) {
-            return String.join("; ", steps);
-        }
-        if (finalizes() && !hasQuorum()) {
+        boolean isExplained = !steps.isEmpty() && missing.isEmpty() && !hasQuorum();
+        if (finalizes() && !hasQuorum() && !isExplained) {
             steps.add(
                     "check " + missing
                             + ", and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
@@ -122,7 +123,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             steps.add("start " + missing
                     + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
                     + " and give it --public-addr if it is behind a port mapping");
-        } else if (!finalizes()) {
+        } else if (!finalizes() && !isExplained) {
             steps.add(cure(missing));
         }
         if (finalizes() && !health.path("notVoting").isEmpty()) {

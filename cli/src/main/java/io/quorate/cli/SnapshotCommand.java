@@ -61,7 +61,7 @@ record SnapshotCommand(Terminal terminal) {
                     + "  " + snapshot);
         }
         if (known.isEmpty()) {
-            terminal.print("none yet: a node makes one every --snapshot-interval heights");
+            terminal.print("none made here yet: a node makes one every --snapshot-interval heights");
         }
         return 0;
     }

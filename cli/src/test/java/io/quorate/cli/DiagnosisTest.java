@@ -166,6 +166,7 @@ class DiagnosisTest {
     @Test
     void aNodeThatIsLeftBehindDoesNotBlameTheValidatorsOfItsOldSet() {
         health.put("healthy", false).put("finalizing", false).put("finalizedHeight", 0);
+        health.put("progress", "LEFT_BEHIND");
         health.put("reason", "this node is left behind at height 0; to do: start it with --sync snapshot");
         lose("bob", 100);
 
@@ -187,7 +188,7 @@ class DiagnosisTest {
 
     @Test
     void aNodeThatHasJustStartedOrIsBehindBlamesNobodyAndKeepsItsBlocks() {
-        health.put("healthy", false).put("finalizing", false).put("reason", "it has just started");
+        health.put("healthy", false).put("finalizing", false).put("progress", "STARTING");
         assertThat(diagnosis().lines().get(0)).contains("does not see yet");
         assertThat(diagnosis().advice()).isEqualTo("ask again in some seconds");
 
@@ -195,8 +196,7 @@ class DiagnosisTest {
         health.put("syncTarget", 900);
         assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
 
-        health.put("reason", "this node is behind its peers: it is at height 812, and they say 900")
-                .remove("syncTarget");
+        health.put("progress", "BEHIND").remove("syncTarget");
         assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
     }
 

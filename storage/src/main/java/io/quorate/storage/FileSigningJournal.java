@@ -233,8 +233,8 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
 
     private StorageException failed(String what, IOException e) {
         StorageException failed = new StorageException(
-                "cannot " + what + " the signing journal " + files.describe() + " (" + BasePath.reason(e)
-                        + "): nothing more is signed; check the disk and its free space, then start again",
+                "cannot " + what + " the signing journal " + files.describe() + BasePath.advised(e)
+                        + ", then start again; nothing more is signed",
                 e);
         failure.compareAndSet(null, failed);
         return failed;

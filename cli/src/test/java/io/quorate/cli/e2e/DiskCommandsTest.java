@@ -34,7 +34,7 @@ class DiskCommandsTest {
         }
 
         assertThat(out("verify --chain dev --base-path DIR/old")).startsWith("good: ");
-        assertThat(out("snapshot list --base-path DIR/old")).startsWith("none yet");
+        assertThat(out("snapshot list --base-path DIR/old")).startsWith("none made here yet");
         out("snapshot export --chain dev --base-path DIR/old --out DIR/file");
         assertThat(out("snapshot verify --chain dev --in DIR/file")).startsWith("valid: the whole state of block 1 ");
         out("snapshot import --chain dev --base-path DIR/new --in DIR/file");

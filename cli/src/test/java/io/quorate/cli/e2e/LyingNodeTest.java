@@ -186,7 +186,7 @@ class LyingNodeTest {
     void anAnswerWithoutAReceiptMeansNotFinal() {
         liar().change("tx.submit", result -> result.retain("id"));
 
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("not final yet");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("has not seen the transaction");
     }
 
     @Test

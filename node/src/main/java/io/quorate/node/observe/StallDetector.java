@@ -19,16 +19,7 @@ import org.slf4j.LoggerFactory;
  * no progress of the chain, which may have halted: the time of the newest one decides.
  */
 public final class StallDetector {
-    /** How the reason begins if peers are ahead and do not send the next block. */
-    public static final String LEFT_BEHIND = "this node is left behind";
-
-    /** The reason until the height has changed or stood still for long. */
-    public static final String JUST_STARTED = "it has just started";
-
-    /** How the reason begins if peers are ahead, and may yet send the next block. */
-    public static final String BEHIND = "this node is behind its peers";
-
-    /** What stands between {@link #LEFT_BEHIND} and its advice. */
+    /** What stands between the reason of a node that is left behind and its advice. */
     public static final String ADVICE = "; to do: ";
 
     private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
@@ -53,8 +44,8 @@ public final class StallDetector {
     private long levelNanos;
 
     private long warnedNanos;
-    private volatile Optional<String> reason = Optional.of(JUST_STARTED);
-    private volatile boolean finalizing;
+    private volatile Optional<String> reason = Optional.of("it has just started");
+    private volatile Progress progress = Progress.STARTING;
 
     /**
      * Creates a detector for a node that has just started.
@@ -86,9 +77,14 @@ public final class StallDetector {
         return reason;
     }
 
+    /** The result of the last check. */
+    public Progress progress() {
+        return progress;
+    }
+
     /** Whether new blocks become final. Unlike {@link #reason}, this is false while the node catches up on old ones. */
     public boolean isFinalizing() {
-        return finalizing;
+        return progress == Progress.FINALIZING;
     }
 
     /** Checks for progress. Call from one thread only. */
@@ -103,17 +99,20 @@ public final class StallDetector {
             madeNanos = started ? now - TimeUnit.MILLISECONDS.toNanos(Math.max(0, age)) : now;
         }
         boolean moves = now - movedNanos <= limitNanos;
-        finalizing = started && now - madeNanos <= limitNanos;
+        boolean finalizing = started && now - madeNanos <= limitNanos;
         Optional<Long> ahead = heightAhead(peers);
         levelNanos = ahead.isEmpty() ? now : levelNanos;
         if (finalizing || (started && moves && snapshot.syncTarget().isPresent())) {
             reason = Optional.empty();
+            progress = finalizing ? Progress.FINALIZING : Progress.CATCHING_UP;
         } else if (ahead.isPresent() && (moves || now - levelNanos <= limitNanos)) {
-            reason = Optional.of(BEHIND + ": it is at height " + height + ", and they say " + ahead.get());
+            reason = Optional.of("this node is behind its peers, which say that they are at height " + ahead.get());
+            progress = Progress.BEHIND;
         } else if (started || !moves) {
             String why = ahead.map(this::leftBehind)
                     .orElseGet(() -> explain(snapshot, peers, TimeUnit.NANOSECONDS.toSeconds(now - madeNanos)));
             reason = Optional.of(why);
+            progress = ahead.isPresent() ? Progress.LEFT_BEHIND : Progress.STALLED;
             if (now - warnedNanos > WARN_INTERVAL_NANOS) {
                 warnedNanos = now;
                 LOG.warn("{}", why);
@@ -137,7 +136,7 @@ public final class StallDetector {
     }
 
     private String leftBehind(long ahead) {
-        return LEFT_BEHIND + " at height " + height + ": its peers say that they are at height " + ahead
+        return "this node is left behind at height " + height + ": its peers say that they are at height " + ahead
                 + ", but none sends the next block, so most likely they have pruned it" + ADVICE
                 + (height == 0
                         ? "start this node again"

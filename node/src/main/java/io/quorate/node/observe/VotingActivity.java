@@ -41,6 +41,7 @@ public final class VotingActivity implements Observer {
     private volatile Set<PublicKey> reached = Set.of();
 
     private volatile boolean cutOff;
+    private volatile boolean finalizing = true;
 
     /** The newest round with a vote. Only the replica's thread uses this. */
     private Round newest = Round.GENESIS;
@@ -50,8 +51,9 @@ public final class VotingActivity implements Observer {
      *
      * @param voted when its last vote arrived
      * @param overtaken when another validator first voted in a round after that of its last vote
+     * @param direct whether a vote of it has ever come by itself, and not in a certificate
      */
-    private record Voter(Optional<Long> voted, Optional<Long> overtaken) {}
+    private record Voter(Optional<Long> voted, Optional<Long> overtaken, boolean direct) {}
 
     /**
      * Creates an observer that has heard nobody yet.
@@ -68,8 +70,9 @@ public final class VotingActivity implements Observer {
         this.nanos = nanos;
     }
 
-    /** Tells which peers are connected now, and which validator this node is. */
-    public void connected(List<PeerSummary> peers, Optional<PublicKey> self) {
+    /** Tells which peers are connected now, which validator this node is, and whether new blocks become final. */
+    public void connected(List<PeerSummary> peers, Optional<PublicKey> self, boolean finalizing) {
+        this.finalizing = finalizing;
         cutOff = peers.stream().allMatch(PeerSummary::isSilent);
         reached = Stream.concat(
                         self.stream(),
@@ -79,10 +82,11 @@ public final class VotingActivity implements Observer {
 
     /**
      * Whether a validator's votes reach this node. A halted chain has no new votes, so an old vote counts while its
-     * validator is connected and not silent.
+     * validator is connected and not silent. A certificate may be old, unless new blocks become final.
      */
     boolean isActive(PublicKey validator) {
         return Optional.ofNullable(voters.get(validator))
+                .filter(voter -> finalizing || voter.direct() || reached.contains(validator))
                 .flatMap(Voter::voted)
                 .filter(voted -> nanos.getAsLong() - voted < recentNanos
                         || (reached.contains(validator) && silence(validator).isEmpty()))
@@ -114,7 +118,7 @@ public final class VotingActivity implements Observer {
     @Override
     public void heard(Vote vote) {
         sets.apply(vote.subject().round().epoch())
-                .ifPresent(set -> heard(set, vote.subject().round(), vote.validator()));
+                .ifPresent(set -> heard(set, vote.subject().round(), vote.validator(), true));
     }
 
     @Override
@@ -122,12 +126,12 @@ public final class VotingActivity implements Observer {
         Signers signers = certificate.signers();
         sets.apply(certificate.round().epoch()).ifPresent(set -> {
             for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
-                heard(set, certificate.round(), new ValidatorIndex(i));
+                heard(set, certificate.round(), new ValidatorIndex(i), false);
             }
         });
     }
 
-    private void heard(ValidatorSet set, Round round, ValidatorIndex voter) {
+    private void heard(ValidatorSet set, Round round, ValidatorIndex voter, boolean direct) {
         if (!set.contains(voter)) {
             return;
         }
@@ -137,8 +141,10 @@ public final class VotingActivity implements Observer {
             set.validators()
                     .forEach(each -> voters.merge(
                             each.key(),
-                            new Voter(Optional.empty(), now),
-                            (known, unheard) -> known.overtaken().isPresent() ? known : new Voter(known.voted(), now)));
+                            new Voter(Optional.empty(), now, false),
+                            (known, unheard) -> known.overtaken().isPresent()
+                                    ? known
+                                    : new Voter(known.voted(), now, known.direct())));
             if (voters.size() > set.size()) {
                 voters.keySet().removeIf(key -> set.indexOf(key).isEmpty());
             }
@@ -148,6 +154,7 @@ public final class VotingActivity implements Observer {
         Voter before = voters.get(key);
         boolean isLevel =
                 round.equals(newest) || (before != null && before.overtaken().isEmpty());
-        voters.put(key, new Voter(now, isLevel ? Optional.empty() : now));
+        voters.put(
+                key, new Voter(now, isLevel ? Optional.empty() : now, direct || (before != null && before.direct())));
     }
 }

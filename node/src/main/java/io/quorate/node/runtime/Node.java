@@ -8,6 +8,7 @@ import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
 import io.quorate.node.p2p.PeerNetwork;
@@ -189,13 +190,18 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean isFinalizing() {
-        return parts.stallDetector.isFinalizing();
+    public Progress progress() {
+        return parts.stallDetector.progress();
     }
 
     @Override
     public ValidatorNames names() {
         return parts.names;
+    }
+
+    @Override
+    public boolean isDiskLow() {
+        return parts.diskReserve.isReached();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
 import io.quorate.node.p2p.PeerNetwork;
@@ -35,6 +36,9 @@ public interface NodeService {
 
     /** The key that the validator set names for this node's account, if the node lacks it. */
     Optional<PublicKey> lackedKey();
+
+    /** Whether the disk is so full that strangers may not submit transactions. */
+    boolean isDiskLow();
 
     /** Final blocks and the state after them; read only. */
     BlockStore blocks();
@@ -127,7 +131,7 @@ public interface NodeService {
     NodeSigning signing();
 
     /** Whether new blocks become final, as far as this node sees. */
-    boolean isFinalizing();
+    Progress progress();
 
     /** The names of validators. */
     ValidatorNames names();

@@ -11,6 +11,7 @@ import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.ValidatorNames;
 import io.quorate.node.p2p.PeerNetwork;
@@ -191,13 +192,18 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean isFinalizing() {
-        return false;
+    public Progress progress() {
+        return Progress.STOPPED;
     }
 
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public boolean isDiskLow() {
+        return false;
     }
 
     @Override

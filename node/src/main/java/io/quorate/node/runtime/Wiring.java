@@ -12,6 +12,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.observe.ClockLog;
+import io.quorate.node.observe.DiskReserve;
 import io.quorate.node.observe.HaltObserver;
 import io.quorate.node.observe.Instrumentation;
 import io.quorate.node.observe.KeyCheck;
@@ -21,6 +22,7 @@ import io.quorate.node.observe.LogObserver;
 import io.quorate.node.observe.Observers;
 import io.quorate.node.observe.PeerLog;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentObserver;
 import io.quorate.node.observe.StallDetector;
 import io.quorate.node.observe.StartupLog;
@@ -109,6 +111,7 @@ final class Wiring {
     final Instrumentation instruments;
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
+    final DiskReserve diskReserve;
     final ValidatorNames names;
     final VotingActivity votingActivity;
     final LeaderClocks leaderClocks;
@@ -164,20 +167,32 @@ final class Wiring {
                 votes,
                 instruments.counted(SignatureSchemes.ed25519()),
                 new SeenTransactions(SeenTransactions.CAPACITY));
+        this.diskReserve = DiskReserve.of(base.root());
         CertifiedSubjects certified = new CertifiedSubjects(published::sets);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(verifier, keys.validator()::holds, certified),
                 inbox,
                 certified,
                 network::stranger,
-                transaction -> Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
+                transaction -> diskReserve.isReached()
+                        || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
                         || store.locate(transaction.id()).isPresent(),
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 System::nanoTime));
+        this.stallDetector = new StallDetector(
+                names,
+                genesis.blockInterval(),
+                System::nanoTime,
+                () -> System.currentTimeMillis() - leaderClocks.offsets().own().toMillis());
         BacklogLimit backlog = new BacklogLimit(
                 MEMPOOL.transactions(), () -> published.snapshot().aheadOfClient(), System::nanoTime);
         this.transactionIntake = new TransactionIntake(
-                verifier, inbox, events, backlog::isFull, id -> store.locate(id).isPresent());
+                verifier,
+                inbox,
+                events,
+                backlog::isFull,
+                () -> stallDetector.progress() == Progress.LEFT_BEHIND,
+                id -> store.locate(id).isPresent());
         this.finalityWaiters = new FinalityWaiters(store, events);
         this.maintenance = resources.add(new Maintenance(
                 store, new Snapshots(base, store, genesis.chain()), finalityWaiters::durable, config.storage()));
@@ -192,11 +207,6 @@ final class Wiring {
                 ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
         snapshots.start();
         store.onCommit(snapshots::committed);
-        this.stallDetector = new StallDetector(
-                names,
-                genesis.blockInterval(),
-                System::nanoTime,
-                () -> System.currentTimeMillis() - leaderClocks.offsets().own().toMillis());
         this.keyCheck = new KeyCheck(
                 keys.validator(),
                 () -> new LedgerQueries(store.state())
@@ -427,8 +437,10 @@ final class Wiring {
             keyCheck.check(snapshot, connected, stallDetector.isFinalizing());
             votingActivity.connected(
                     connected,
-                    snapshot.self().map(self -> snapshot.epoch().set().get(self).key()));
+                    snapshot.self().map(self -> snapshot.epoch().set().get(self).key()),
+                    stallDetector.isFinalizing());
             peerLog.summarize();
+            diskReserve.check();
             maintenance.startDue();
             instruments.report(network.traffic());
             instruments.report(keyCheck.signing(snapshot.signing()));

@@ -177,6 +177,7 @@ class StallDetectorTest {
         String reason = reasonAmong(0, peerAt(900, Optional.empty()));
 
         assertThat(reason).contains("height 900", "pruned", "--sync snapshot").doesNotContain("not connected", "move");
+        assertThat(detector.progress()).isEqualTo(Progress.LEFT_BEHIND);
         assertThat(log.lines()).containsExactly(reason);
         assertThat(reasonAmong(7, peerAt(900, Optional.of("bob")))).contains("move db", "--sync snapshot");
     }
@@ -186,7 +187,8 @@ class StallDetectorTest {
         assertThat(reasonAmong(7)).startsWith("no block became final");
 
         detector.check(at(7, VOTES, Optional.empty()), List.of(peerAt(900, Optional.of("bob"))));
-        assertThat(detector.reason()).contains("this node is behind its peers: it is at height 7, and they say 900");
+        assertThat(detector.reason()).contains("this node is behind its peers, which say that they are at height 900");
+        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
     }
 
     @Test

@@ -146,7 +146,7 @@ class VotingActivityTest {
         assertThat(scrape(set)).contains("consensus_active_participants 4.0");
 
         pass(Duration.ofSeconds(11));
-        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0));
+        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0), false);
 
         assertThat(scrape(set))
                 .contains(
@@ -167,11 +167,27 @@ class VotingActivityTest {
         vote(Round.of(1, 2), 0);
         pass(Duration.ofSeconds(38));
 
-        activity.connected(List.of(peer(1, 38)), key(0));
+        activity.connected(List.of(peer(1, 38)), key(0), false);
         assertThat(silence(1)).isEmpty();
 
-        activity.connected(List.of(peer(1, 0)), key(0));
+        activity.connected(List.of(peer(1, 0)), key(0), false);
         assertThat(silence(1)).isPresent();
         assertThat(scrape(set)).contains("consensus_active_participants 1.0");
+    }
+
+    @Test
+    void theSignersOfOldCertificatesAreNotActiveOnAHaltedChain() {
+        Signers signers = Signers.none(4)
+                .with(new ValidatorIndex(0))
+                .with(new ValidatorIndex(1))
+                .with(new ValidatorIndex(2));
+        activity.certified(
+                new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
+
+        activity.connected(List.of(peer(1, 0)), key(0), false);
+        assertThat(scrape(set)).contains("consensus_active_participants 2.0");
+
+        activity.connected(List.of(peer(1, 0)), key(0), true);
+        assertThat(scrape(set)).contains("consensus_active_participants 3.0");
     }
 }

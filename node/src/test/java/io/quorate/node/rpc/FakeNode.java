@@ -10,6 +10,7 @@ import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentViews;
 import io.quorate.node.observe.RecentViews.Arrival;
 import io.quorate.node.observe.RecentViews.Entered;
@@ -99,6 +100,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private final List<List<Transaction>> batches = new ArrayList<>();
     private final List<Runnable> listeners = new ArrayList<>();
     private final List<String> operatorCalls = new ArrayList<>();
+    private volatile boolean diskLow;
     private volatile Runnable onRead = () -> {};
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
@@ -476,8 +478,11 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public synchronized boolean isFinalizing() {
-        return unhealthy.isEmpty() && syncTarget.isEmpty();
+    public synchronized Progress progress() {
+        if (unhealthy.isPresent()) {
+            return Progress.STALLED;
+        }
+        return syncTarget.isEmpty() ? Progress.FINALIZING : Progress.CATCHING_UP;
     }
 
     @Override
@@ -493,6 +498,16 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public synchronized LeaderClocks.Offsets clocks() {
         return clocks;
+    }
+
+    /** Lets the disk be nearly full from now on. */
+    public void fillDisk() {
+        diskLow = true;
+    }
+
+    @Override
+    public boolean isDiskLow() {
+        return diskLow;
     }
 
     @Override

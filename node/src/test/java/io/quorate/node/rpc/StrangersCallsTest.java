@@ -138,4 +138,15 @@ class StrangersCallsTest {
                 List.of(put.encode()));
         return draft.signed(signer.sign(draft.signingBytes()));
     }
+
+    @Test
+    void aNearlyFullDiskIsKeptForThisMachine() {
+        RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
+        try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
+            rpc.node.fillDisk();
+
+            assertThat(taken(rpc, 1, i -> "10.0.0.1")).isZero();
+            assertThat(rpc.answer(submit(transaction(rpc, 0), 0)).has("result")).isTrue();
+        }
+    }
 }

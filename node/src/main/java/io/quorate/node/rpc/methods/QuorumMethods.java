@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.WaitingText;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.RpcFunction;
@@ -85,6 +86,9 @@ final class QuorumMethods {
 
             @Doc("whether new blocks become final; false while this node catches up on old ones")
             boolean finalizing,
+
+            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED or STOPPED")
+            String progress,
 
             @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
             String signing,
@@ -177,6 +181,7 @@ final class QuorumMethods {
         }
         LeaderClocks.Offsets clocks = node.clocks();
         Optional<String> reason = node.unhealthy();
+        Progress progress = node.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
                 ? snapshot.round().view().number()
                         - snapshot.finalizedRound().view().number()
@@ -185,7 +190,8 @@ final class QuorumMethods {
                 reason.isEmpty(),
                 reason,
                 node.notReady().isEmpty(),
-                node.isFinalizing(),
+                progress == Progress.FINALIZING,
+                progress.name(),
                 node.signing().name(),
                 snapshot.phase().name(),
                 WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),

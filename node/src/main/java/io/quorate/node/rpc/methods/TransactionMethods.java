@@ -134,20 +134,9 @@ final class TransactionMethods {
             // The block is read on this thread, whose time the caller is charged for.
             return finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis));
         }
-        ReplicaSnapshot now = node.consensus();
-        if (pace.isPresent()
-                && call.caller().distrust().isPresent()
-                && !pace.get()
-                        .admit(
-                                call.caller().from(),
-                                StrangerPace.price(signed),
-                                now.head().height(),
-                                now.epoch().set())) {
-            throw RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "callers from other machines submit more than a node without --rpc-token-file takes:"
-                                    + " send it again in some seconds")
-                    .asException();
+        Origin from = call.caller().from();
+        if (pace.isPresent() && call.caller().distrust().isPresent()) {
+            admitStranger(pace.get(), from, signed);
         }
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
@@ -155,6 +144,28 @@ final class TransactionMethods {
                 .thenCompose(refusal -> refusal.isPresent()
                         ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refusal.get(), id)))
                         : finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis)));
+    }
+
+    private void admitStranger(SubmissionPace strangers, Origin from, Transaction transaction) throws RpcException {
+        if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "this node's disk is nearly full, so it takes no transactions from other machines: use"
+                                    + " another node, and tell the operator")
+                    .asException();
+        }
+        ReplicaSnapshot now = node.consensus();
+        if (!strangers.admit(
+                from,
+                StrangerPace.price(transaction),
+                now.head().height(),
+                now.epoch().set())) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "callers from other machines submit more than a node without --rpc-token-file takes:"
+                                    + " send it again in some seconds")
+                    .asException();
+        }
     }
 
     /** Waits for an accepted transaction. If it is not final in time, it is reported as pending, not as an error. */

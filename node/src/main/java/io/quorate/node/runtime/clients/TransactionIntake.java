@@ -38,10 +38,16 @@ public final class TransactionIntake implements Observer {
             Admission.Refused.MEMPOOL_FULL,
             "more transactions are pending than become final in a moment; send it again in some seconds");
 
+    private static final Refusal LEFT_BEHIND = new Refusal(
+            "LEFT_BEHIND",
+            "this node is left behind, and would not see the transaction become final: use another node; quorate diagnose"
+                    + " says how to mend this one");
+
     private final Verifier verifier;
     private final Inbox inbox;
     private final Executor executor;
     private final BooleanSupplier full;
+    private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
 
@@ -64,14 +70,21 @@ public final class TransactionIntake implements Observer {
      * Creates the intake.
      *
      * @param full whether the backlog is full
+     * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final
      */
     public TransactionIntake(
-            Verifier verifier, Inbox inbox, Executor executor, BooleanSupplier full, Predicate<TransactionId> done) {
+            Verifier verifier,
+            Inbox inbox,
+            Executor executor,
+            BooleanSupplier full,
+            BooleanSupplier leftBehind,
+            Predicate<TransactionId> done) {
         this.verifier = verifier;
         this.inbox = inbox;
         this.executor = executor;
         this.full = full;
+        this.leftBehind = leftBehind;
         this.done = done;
     }
 
@@ -99,6 +112,9 @@ public final class TransactionIntake implements Observer {
     private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group news) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
+        }
+        if (leftBehind.getAsBoolean()) {
+            return CompletableFuture.completedFuture(Optional.of(LEFT_BEHIND));
         }
         if (full.getAsBoolean()) {
             return CompletableFuture.completedFuture(Optional.of(FULL));

@@ -58,7 +58,7 @@ final class StrangerVerifiers implements AutoCloseable {
     private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
     private final ThreadPoolExecutor transactionThread = VerifierPool.pool("stranger-transactions", 1, 2 * QUEUE);
     private final StrangerPace pace;
-    private final Predicate<Transaction> futile;
+    private final Predicate<Transaction> unwanted;
     private final PerPeer<PeriodQuota> quotas;
     private final LongSupplier nanoClock;
     /** Bytes of messages that wait for the replica. */
@@ -66,12 +66,12 @@ final class StrangerVerifiers implements AutoCloseable {
 
     private final AtomicLong dropped = new AtomicLong();
 
-    /** @param futile whether no validator will ever execute a transaction, so that it is dropped */
+    /** @param unwanted whether a transaction is dropped unverified */
     StrangerVerifiers(
-            Check check, StrangerPace pace, Beat beat, Predicate<Transaction> futile, LongSupplier nanoClock) {
+            Check check, StrangerPace pace, Beat beat, Predicate<Transaction> unwanted, LongSupplier nanoClock) {
         this.beat = beat;
         this.check = check;
-        this.futile = futile;
+        this.unwanted = unwanted;
         this.pace = pace;
         this.transactions = new PacedQueue(QUEUE, BYTES, pace.ofOneValidator(), nanoClock);
         this.nanoClock = nanoClock;
@@ -151,7 +151,7 @@ final class StrangerVerifiers implements AutoCloseable {
     /** Verifies transactions whose price was paid, and refunds what they did not cost. */
     private void verify(PeerId from, Message.TransactionsMessage message, double price) {
         List<Transaction> useful =
-                message.transactions().stream().filter(futile.negate()).toList();
+                message.transactions().stream().filter(unwanted.negate()).toList();
         double cost = pace.cost(
                 useful,
                 () -> !useful.isEmpty() && pass(from, new Message.TransactionsMessage(message.round(), useful)));

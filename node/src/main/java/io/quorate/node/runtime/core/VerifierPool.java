@@ -95,7 +95,7 @@ public final class VerifierPool implements AutoCloseable {
      * Creates the pools.
      *
      * @param strangers where a stranger is connected from; empty if the peer is trusted
-     * @param futile whether no validator will ever execute a transaction
+     * @param unwanted whether a stranger's transaction is dropped unverified
      * @param threads number of threads in each of the pools of trusted peers
      */
     public VerifierPool(
@@ -103,7 +103,7 @@ public final class VerifierPool implements AutoCloseable {
             Inbox inbox,
             Ingress.Knowledge known,
             Function<PeerId, Optional<Origin>> strangers,
-            Predicate<Transaction> futile,
+            Predicate<Transaction> unwanted,
             int threads,
             LongSupplier nanoClock) {
         this.strangers = strangers;
@@ -122,7 +122,7 @@ public final class VerifierPool implements AutoCloseable {
                 () -> Thread.sleep(latestSet()
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
-                futile,
+                unwanted,
                 nanoClock);
     }
 

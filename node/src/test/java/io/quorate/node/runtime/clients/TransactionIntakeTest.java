@@ -40,10 +40,11 @@ class TransactionIntakeTest {
             new SeenTransactions(SeenTransactions.CAPACITY));
     private final Inbox inbox = new Inbox();
     private boolean full;
+    private boolean leftBehind;
 
     private TransactionIntake intake(Transaction... done) {
         Set<TransactionId> ids = Stream.of(done).map(Transaction::id).collect(Collectors.toSet());
-        return new TransactionIntake(verifier, inbox, Runnable::run, () -> full, ids::contains);
+        return new TransactionIntake(verifier, inbox, Runnable::run, () -> full, () -> leftBehind, ids::contains);
     }
 
     private static Transaction transaction() {
@@ -97,7 +98,7 @@ class TransactionIntakeTest {
         Verifier failing = new Verifier(
                 CHAIN, new BlockLimits(1 << 20, 5_000), SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
         TransactionIntake transactionIntake =
-                new TransactionIntake(failing, inbox, Runnable::run, () -> full, id -> false);
+                new TransactionIntake(failing, inbox, Runnable::run, () -> full, () -> false, id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
                 .map(Refusal::code)
                 .hasValue("UNCHECKED");
@@ -127,5 +128,15 @@ class TransactionIntakeTest {
         assertThat(answers.get(0)).isCompletedWithValue(Optional.empty());
         assertThat(answers.get(4)).as("a duplicate in the group").isCompletedWithValue(Optional.empty());
         assertThat(answers.get(2)).isCompletedWithValue(Optional.of(new Refusal("EXPIRED", "late")));
+    }
+
+    @Test
+    void aNodeThatIsLeftBehindTakesNothingThatItCouldNotConfirm() {
+        leftBehind = true;
+
+        assertThat(intake().submit(List.of(transaction())).get(0).join())
+                .map(Refusal::code)
+                .hasValue("LEFT_BEHIND");
+        assertThat(inbox.isEmpty()).isTrue();
     }
 }

@@ -1,0 +1,19 @@
+package io.quorate.node.observe;
+
+/** What a node sees of its chain's progress. */
+public enum Progress {
+    /** The height has neither changed nor stood still for long. */
+    STARTING,
+    /** New blocks become final. */
+    FINALIZING,
+    /** The node receives old blocks. */
+    CATCHING_UP,
+    /** Peers are ahead, and may yet send the next block. */
+    BEHIND,
+    /** Peers are ahead, and do not send the next block. */
+    LEFT_BEHIND,
+    /** No block becomes final, and no peer is ahead. */
+    STALLED,
+    /** The node does not run: its data are only read. */
+    STOPPED
+}

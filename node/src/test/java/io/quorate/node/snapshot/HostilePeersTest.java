@@ -42,6 +42,7 @@ class HostilePeersTest {
     private boolean honestIsNamed = true;
     private boolean hostileIsNamed;
     private int unansweredQueries;
+    private List<PeerId> connected = List.of(HOSTILE, HONEST);
 
     /** Answers at once. */
     private final class Peers implements Network {
@@ -53,7 +54,7 @@ class HostilePeersTest {
             sync = new SnapshotSync(
                     restoration,
                     this,
-                    () -> List.of(HOSTILE, HONEST),
+                    () -> connected,
                     peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed);
         }
 
@@ -118,6 +119,23 @@ class HostilePeersTest {
             assertThat(new Peers(restoration, request -> part(request, true, List.of())).sync.run())
                     .isTrue();
         }
+        assertThat(penalized).isEmpty();
+    }
+
+    /** The node would wait half a minute for each such peer. This one would answer, and be penalized. */
+    @Test
+    void aPeerThatHasLeftIsNotAskedForTheWholeState() throws InterruptedException {
+        hostileIsNamed = true;
+        honestIsNamed = false;
+        try (BasePath base = BasePath.open(directory);
+                Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
+            Peers peers = new Peers(restoration, request -> {
+                connected = List.of(HONEST);
+                return part(request, true, List.of());
+            });
+            assertThat(peers.sync.run()).isTrue();
+        }
+        assertThat(connected).containsOnly(HONEST);
         assertThat(penalized).isEmpty();
     }
 

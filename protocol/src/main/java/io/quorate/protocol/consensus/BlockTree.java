@@ -35,7 +35,7 @@ import java.util.function.Consumer;
  * from below. Evicted blocks are fetched again if they are needed. Headers of certified blocks do not count towards the
  * limit.
  *
- * <p>Execution results are kept in memory too. When 64 blocks are not final, or blocks and results take half of the
+ * <p>Execution results are kept in memory too. When 64 blocks are not final, or certified blocks and results take half of the
  * memory limit, leaders propose empty blocks. Above the whole limit, the results of other branches are dropped, and
  * computed again if they are needed.
  *
@@ -193,12 +193,31 @@ final class BlockTree {
                 .forEach(blocks -> blocks.forEach(block -> claims.computeIfPresent(
                         block, (id, claim) -> claim.until().isAfter(view) ? claim : null)));
         over.clear();
+        releaseProposed();
+    }
+
+    /** A leader chooses the height of its block, so {@link #advance} may never drop it. Its reason must end instead. */
+    private void releaseProposed() {
+        List<Node> proposed = List.copyOf(keptFor(Reason.PROPOSED).nodes.values());
+        proposed.forEach(node -> move(node, Reason.NONE));
+        proposed.forEach(this::raiseAsClaimed);
+    }
+
+    private void raiseAsClaimed(Node node) {
+        Optional.ofNullable(claims.get(node.block().id())).ifPresent(claim -> raise(node, claim.reason()));
+    }
+
+    private void move(Node node, Reason reason) {
+        keptFor(node.reason).remove(node);
+        node.reason = reason;
+        keptFor(reason).add(node);
     }
 
     /** Called when an epoch begins, as its views are numbered from 1 again. */
     void beginEpoch() {
         claims.clear();
         claimed.clear();
+        releaseProposed();
     }
 
     /** Adds a block; false if it is known, not above the head, or there is no room. */
@@ -225,7 +244,7 @@ final class BlockTree {
         nodes.put(id, node);
         levels.computeIfAbsent(node.height(), height -> new ArrayList<>()).add(node);
         keptFor(Reason.NONE).add(node);
-        Optional.ofNullable(claims.get(id)).ifPresent(claim -> raise(node, claim.reason()));
+        raiseAsClaimed(node);
         children(node).forEach(child -> raise(node, child.reason));
         return node;
     }
@@ -268,9 +287,7 @@ final class BlockTree {
     private void raise(Node node, Reason reason) {
         Optional<Node> at = Optional.of(node);
         while (at.isPresent() && at.get().reason.compareTo(reason) < 0) {
-            keptFor(at.get().reason).remove(at.get());
-            at.get().reason = reason;
-            keptFor(reason).add(at.get());
+            move(at.get(), reason);
             if (reason == Reason.CERTIFIED) {
                 journal(at.get());
             }
@@ -342,11 +359,12 @@ final class BlockTree {
 
     /** Memory of all blocks. Headers of certified blocks do not count: without room for these, finality would stop. */
     private long bytes() {
+        return keptFor(Reason.NONE).bytes + keptFor(Reason.PROPOSED).bytes + certifiedBytes();
+    }
+
+    private long certifiedBytes() {
         KeptBlocks certified = keptFor(Reason.CERTIFIED);
-        return keptFor(Reason.NONE).bytes
-                + keptFor(Reason.PROPOSED).bytes
-                + certified.bytes
-                - certified.nodes.size() * HEADER_BYTES;
+        return certified.bytes - certified.nodes.size() * HEADER_BYTES;
     }
 
     /** Whether a block is held: the head, or one above it. */
@@ -540,10 +558,13 @@ final class BlockTree {
         return ids;
     }
 
-    /** Whether only empty blocks may follow {@code tip}, since too many blocks or too much memory are not final. */
+    /**
+     * Whether only empty blocks may follow {@code tip}, since too many blocks or too much memory are not final. Blocks
+     * without a certificate do not count: one leader can make any number of them.
+     */
     boolean isLong(Block tip) {
         return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINAL
-                || bytes() + resultBytes >= LIMIT_BYTES / 2;
+                || certifiedBytes() + resultBytes >= LIMIT_BYTES / 2;
     }
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */

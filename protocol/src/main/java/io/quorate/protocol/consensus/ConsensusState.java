@@ -143,7 +143,8 @@ public final class ConsensusState {
     }
 
     /**
-     * The votes and certificates held of the newest {@code limit} views above the highest finalization, lowest first.
+     * The votes and certificates held of up to {@code limit} views above the highest finalization, lowest first. The
+     * newest views up to the current one come before later ones, since one validator can vote in all of those.
      */
     public List<ViewHoldings> holdings(int limit) {
         Deque<ViewHoldings> holdings = new ArrayDeque<>();
@@ -151,7 +152,16 @@ public final class ConsensusState {
             if (holdings.size() == limit) {
                 break;
             }
-            holdings.addFirst(state.holdings(tree::holds));
+            if (!state.view().isAfter(epoch.current())) {
+                holdings.addFirst(state.holdings(tree::holds));
+            }
+        }
+        View last = epoch.current().isAfter(epoch.finalized()) ? epoch.current() : epoch.finalized();
+        for (ViewState state : epoch.after(last)) {
+            if (holdings.size() == limit) {
+                break;
+            }
+            holdings.addLast(state.holdings(tree::holds));
         }
         return List.copyOf(holdings);
     }

@@ -161,7 +161,6 @@ class BlockTreeTest {
         added(block(12, voted.get(79).id()));
 
         assertThat(tree.holds(voted.get(79).id())).isTrue();
-        assertThat(tree.isLong(voted.get(79))).isTrue();
     }
 
     /** An execution result of about 4 MiB. */
@@ -298,5 +297,22 @@ class BlockTreeTest {
             }
         }
         return behind.looks() - before;
+    }
+
+    /** Such blocks never fall below the head. They once made all leaders propose empty blocks for good. */
+    @Test
+    void proposalsOfAFarHeightNeitherStopTransactionsNorOutlastTheirViews() {
+        List<Block> far = new ArrayList<>();
+        for (int view = 1; view <= 40; view++) {
+            far.add(added(block(1L << 60, samples.blockId())));
+            tree.keep(far.get(view - 1).id(), new View(view), Reason.PROPOSED);
+        }
+        assertThat(tree.isLong(head)).isFalse();
+
+        tree.decided(new View(39));
+        for (int i = 0; i < 40; i++) {
+            added(block(12, samples.blockId()));
+        }
+        assertThat(far).filteredOn(block -> tree.holds(block.id())).containsExactly(far.get(39));
     }
 }

@@ -125,6 +125,20 @@ class LivenessTest {
     }
 
     @Test
+    void votesInLaterViewsDoNotPushTheCurrentOneOutOfTheStatus() {
+        Solo one = new Solo(chain, 0).start();
+        one.votes(nullifies(1), 2);
+        for (int view = 2; view <= 20; view++) {
+            one.votes(nullifies(view), 3);
+        }
+
+        assertThat(one.replica().snapshot().views())
+                .extracting(held -> held.view().number())
+                .hasSize(16)
+                .startsWith(1L, 2L);
+    }
+
+    @Test
     void anInternalFailureWhileExecutingAProposalMakesItInvalid() {
         solo.application = new Failing();
         solo.start();

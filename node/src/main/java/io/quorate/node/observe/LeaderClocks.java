@@ -43,6 +43,9 @@ public final class LeaderClocks implements Observer {
     /** A clock is slow only if it seems so for this long. A node that has just started or was paused reads late. */
     private static final long SLOW_MILLIS = (SAMPLES - 1) * SAMPLE_MILLIS;
 
+    /** A leader can name any time. Sums of such times must not overflow. */
+    private static final long MAX_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
+
     private static final int BLOCKS = 1_024;
 
     private final Function<Epoch, Optional<ValidatorSet>> sets;
@@ -153,7 +156,7 @@ public final class LeaderClocks implements Observer {
         PublicKey proposer = set.get().get(leader).key();
         if (!self.test(proposer)) {
             Deque<Sample> last = samples.computeIfAbsent(proposer, unused -> new ArrayDeque<>());
-            Sample sample = new Sample(now, time - now, time > parent);
+            Sample sample = new Sample(now, Math.min(time - now, MAX_AHEAD_MILLIS), time > parent);
             boolean together = !last.isEmpty() && Math.abs(now - last.getLast().at()) < SAMPLE_MILLIS;
             last.addLast(together ? last.removeLast().with(sample) : sample);
             if (last.size() > SAMPLES) {

@@ -305,7 +305,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private static double seconds(Duration time) {
-        return time.toNanos() / 1e9;
+        return time.getSeconds() + time.getNano() / 1e9;
     }
 
     @Override

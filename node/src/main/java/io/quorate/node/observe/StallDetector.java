@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +130,11 @@ public final class StallDetector {
                 height > 0 || peers.stream().anyMatch(peer -> peer.validator().isPresent());
         List<Long> claims = peers.stream()
                 .filter(peer -> !peer.isSilent() && (!known || peer.validator().isPresent()))
-                .map(PeerSummary::finalizedHeight)
+                // A validator may have several connections, and has one voice.
+                .collect(Collectors.toMap(
+                        peer -> peer.validator().orElseGet(peer.id()::text), PeerSummary::finalizedHeight, Math::min))
+                .values()
+                .stream()
                 .sorted()
                 .toList();
         return claims.stream().skip((claims.size() - 1) / 2).findFirst().filter(claim -> claim > height + 1);

@@ -46,6 +46,9 @@ public final class VotingActivity implements Observer {
     /** The newest round with a vote. Only the replica's thread uses this. */
     private Round newest = Round.GENESIS;
 
+    /** The round that this node is in. Only the replica's thread uses this. */
+    private Round current = Round.GENESIS;
+
     /**
      * What is known of a validator.
      *
@@ -106,6 +109,11 @@ public final class VotingActivity implements Observer {
     }
 
     @Override
+    public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+        current = round;
+    }
+
+    @Override
     public void cast(Vote vote) {
         heard(vote);
     }
@@ -117,8 +125,10 @@ public final class VotingActivity implements Observer {
 
     @Override
     public void heard(Vote vote) {
-        sets.apply(vote.subject().round().epoch())
-                .ifPresent(set -> heard(set, vote.subject().round(), vote.validator(), true));
+        Round round = vote.subject().round();
+        // One validator's vote in a later round must not make all others seem to have stopped.
+        sets.apply(round.epoch())
+                .ifPresent(set -> heard(set, round.isAfter(current) ? current : round, vote.validator(), true));
     }
 
     @Override

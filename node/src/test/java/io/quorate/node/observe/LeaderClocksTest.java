@@ -188,4 +188,14 @@ class LeaderClocksTest {
 
         assertThat(wrong(clocks)).isEmpty();
     }
+
+    @Test
+    void aBlockFromTheEndOfTimeOverflowsNothing() {
+        LeaderClocks clocks = seenBy(0, 0, 0, 0, 0);
+        parentTime = Long.MAX_VALUE;
+
+        propose(clocks, 1, 0);
+
+        assertThat(clocks.offsets().wrong().values()).containsExactly(Duration.ofDays(36_500));
+    }
 }

@@ -319,4 +319,12 @@ class StallDetectorTest {
         slow.check(at(6, VOTES, Optional.empty()), List.of());
         assertThat(slow.isFinalizing()).isFalse();
     }
+
+    @Test
+    void aLiarWithManyConnectionsHasOneVoice() {
+        PeerSummary liar = peerAt(900, Optional.of("dave"));
+
+        assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), liar, liar, liar))
+                .startsWith("no block became final");
+    }
 }

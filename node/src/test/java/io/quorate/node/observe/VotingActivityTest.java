@@ -24,6 +24,7 @@ class VotingActivityTest {
     private static final Signature SIGNATURE = Signature.of(new byte[64]);
 
     private final ValidatorSet set = Chains.load("local4").validators();
+    private Round entered = Round.GENESIS;
     private long nanos = Long.MAX_VALUE - 1_000;
     private final VotingActivity activity =
             new VotingActivity(epoch -> Optional.of(set), Duration.ofSeconds(1), () -> nanos);
@@ -33,6 +34,10 @@ class VotingActivityTest {
     }
 
     private void vote(Round round, int... voters) {
+        if (round.isAfter(entered)) {
+            entered = round;
+            activity.entered(round, new ValidatorIndex(0), Optional.empty());
+        }
         for (int voter : voters) {
             activity.counted(new Vote(Subject.nullify(round), new ValidatorIndex(voter), SIGNATURE));
         }
@@ -189,5 +194,14 @@ class VotingActivityTest {
 
         activity.connected(List.of(peer(1, 0)), key(0), true);
         assertThat(scrape(set)).contains("consensus_active_participants 3.0");
+    }
+
+    @Test
+    void aVoteInALaterRoundMakesNobodySilent() {
+        vote(Round.of(1, 1), 0, 1, 2);
+        activity.counted(new Vote(Subject.nullify(Round.of(1, 50)), new ValidatorIndex(3), SIGNATURE));
+        pass(Duration.ofSeconds(20));
+
+        assertThat(List.of(silence(0), silence(1), silence(2), silence(3))).containsOnly(Optional.empty());
     }
 }

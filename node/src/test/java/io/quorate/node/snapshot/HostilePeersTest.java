@@ -52,10 +52,7 @@ class HostilePeersTest {
         Peers(Restoration restoration, Function<Request, SnapshotContent> hostile) {
             this.hostile = hostile;
             sync = new SnapshotSync(
-                    restoration,
-                    this,
-                    () -> connected,
-                    peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed);
+                    restoration, this, () -> connected, peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed);
         }
 
         @Override

@@ -8,12 +8,13 @@ import io.quorate.node.snapshot.StoreCheck;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Checks all that is on a stopped node's disk, and shows the progress. */
+/** Checks the database and the signing journal of a stopped node, and shows the progress. */
 final class DiskCheck {
     private static final long SHOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -32,6 +33,7 @@ final class DiskCheck {
                         RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, genesis, votes, check::show);
+            FileSigningJournal.verify(base, genesis.chain());
             terminal.print("good: blocks " + report.from() + " to " + report.to() + " with " + report.transactions()
                     + " transactions and " + report.certificates() + " certificates, and the state with "
                     + report.entries() + " entries");

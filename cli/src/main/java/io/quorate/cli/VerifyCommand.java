@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate verify}: checks a receipt, or a stopped node's disk, offline. */
 @Command(
         name = "verify",
-        header = "Check a receipt offline, with nothing but the chain's genesis file; or a node's whole disk.",
+        header =
+                "Check a receipt offline, with nothing but the chain's genesis file; or a node's database and journal.",
         description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not.%n",
         sortOptions = false,
         footer = {
@@ -42,7 +43,8 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--base-path",
             paramLabel = "DIR",
-            description = "Instead of a receipt, check all blocks, certificates and the state of a stopped node.")
+            description =
+                    "Instead of a receipt, check all blocks, certificates, the state and the signing journal of a stopped node.")
     private Optional<Path> basePath = Optional.empty();
 
     @Option(

@@ -65,14 +65,26 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
             worker.setDaemon(true);
             return worker;
         });
-        JournalFiles files = new JournalFiles(
-                new DiskDirectory(base.journal()), new JournalMarker(new DiskDirectory(base.root())), chain);
         try {
-            return open(files, JournalId.random(), limits, thread, () -> stop(thread));
+            return open(files(base, chain), JournalId.random(), limits, thread, () -> stop(thread));
         } catch (StorageException e) {
             stop(thread);
             throw e;
         }
+    }
+
+    private static JournalFiles files(BasePath base, ChainId chain) {
+        return new JournalFiles(
+                new DiskDirectory(base.journal()), new JournalMarker(new DiskDirectory(base.root())), chain);
+    }
+
+    /**
+     * Reads the journal of a base path, if there is one, and changes nothing.
+     *
+     * @throws StorageException if a node would refuse it
+     */
+    public static void verify(BasePath base, ChainId chain) {
+        files(base, chain).check();
     }
 
     public static boolean isIn(Path basePath) {

@@ -66,15 +66,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         JournalDirectory.Handle file = directory.open(CURRENT);
         boolean opened = false;
         try {
-            SegmentHeader header = Segment.header(file);
-            if (!header.chain().equals(chain)) {
-                throw new StorageException("the signing journal " + describe() + " is of chain " + header.chain()
-                        + ", not " + chain + ": choose another --base-path or the genesis it was made with");
-            }
-            if (known.isPresent() && !known.get().equals(header.journal())) {
-                throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "
-                        + marker.describe() + " names " + known.get() + ", so it is not this base path's" + ADVICE);
-            }
+            SegmentHeader header = ownHeader(file, known);
             // a process that was killed during a replacement may have left a rename that is not durable yet
             directory.sync();
             Segment segment = Segment.open(file, header, payload -> JournalBatch.read(payload, entry -> {}));
@@ -89,6 +81,41 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
             if (!opened) {
                 file.close();
             }
+        }
+    }
+
+    private SegmentHeader ownHeader(JournalDirectory.Handle file, Optional<JournalId> known)
+            throws IOException, Damage {
+        SegmentHeader header = Segment.header(file);
+        if (!header.chain().equals(chain)) {
+            throw new StorageException("the signing journal " + describe() + " is of chain " + header.chain() + ", not "
+                    + chain + ": choose another --base-path or the genesis it was made with");
+        }
+        if (known.isPresent() && !known.get().equals(header.journal())) {
+            throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "
+                    + marker.describe() + " names " + known.get() + ", so it is not this base path's" + ADVICE);
+        }
+        return header;
+    }
+
+    /** Reads the journal, if there is one, and changes nothing. */
+    void check() {
+        try {
+            Optional<JournalId> known = readMarker();
+            if (directory.exists(CURRENT)) {
+                try (JournalDirectory.Handle file = directory.open(CURRENT)) {
+                    SegmentHeader header = ownHeader(file, known);
+                    SegmentReader.Extent extent =
+                            new SegmentReader(file, header).read(payload -> JournalBatch.read(payload, entry -> {}));
+                    if (known.isEmpty()) {
+                        requireUnused(header, extent.nextBatch() == 1);
+                    }
+                }
+            }
+        } catch (Damage e) {
+            throw damaged(e);
+        } catch (IOException e) {
+            throw new StorageException("cannot read the signing journal " + describe() + BasePath.advised(e), e);
         }
     }
 
@@ -110,12 +137,16 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
      * marker of a used journal is an error.
      */
     private void completeCreation(Segment segment) throws IOException {
-        if (!segment.isUnused() || segment.header().number() != 1) {
+        requireUnused(segment.header(), segment.isUnused());
+        marker.write(segment.header().journal());
+    }
+
+    private void requireUnused(SegmentHeader header, boolean empty) {
+        if (!empty || header.number() != 1) {
             throw new StorageException(marker.describe()
                     + ", which names the signing journal, is missing: restore it (\"" + JournalMarker.PREFIX
-                    + segment.header().journal() + "\") if this journal is the base path's own");
+                    + header.journal() + "\") if this journal is the base path's own");
         }
-        marker.write(segment.header().journal());
     }
 
     private Optional<JournalId> readMarker() throws IOException {

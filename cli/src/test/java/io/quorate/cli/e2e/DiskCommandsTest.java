@@ -3,6 +3,7 @@ package io.quorate.cli.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.CommandResult;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,6 +39,15 @@ class DiskCommandsTest {
         out("snapshot export --chain dev --base-path DIR/old --out DIR/file");
         assertThat(out("snapshot verify --chain dev --in DIR/file")).startsWith("valid: the whole state of block 1 ");
         out("snapshot import --chain dev --base-path DIR/new --in DIR/file");
+
+        try (RandomAccessFile journal =
+                new RandomAccessFile(directory.resolve("old/journal/current").toFile(), "rw")) {
+            journal.seek(1_000);
+            journal.writeLong(-1);
+        }
+        CommandResult damaged = CommandResult.of("verify", "--chain", "dev", "--base-path", directory + "/old");
+        assertThat(damaged.status()).isOne();
+        assertThat(damaged.err()).contains("the signing journal", "move it away");
 
         int port = TestPorts.free();
         try (NodeProcess inspect = NodeProcess.start(

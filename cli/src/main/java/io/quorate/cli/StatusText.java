@@ -4,6 +4,7 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.observe.NodeSigning;
+import io.quorate.node.observe.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -90,6 +91,10 @@ record StatusText(String url, JsonNode all) {
 
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
+        String progress = all.at("/health/progress").asText();
+        if (progress.equals(Progress.STOPPED.name()) || progress.equals(Progress.LEFT_BEHIND.name())) {
+            return "this node cannot tell what it does now";
+        }
         if (listed("wrongKey", validator).isPresent()) {
             return "runs, but not with the key that the chain names for it";
         }

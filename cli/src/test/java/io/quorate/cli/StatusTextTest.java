@@ -83,4 +83,11 @@ class StatusTextTest {
 
         assertThat(lines()).contains("problem     this node is left behind at height 1");
     }
+
+    @Test
+    void aNodeThatIsLeftBehindSaysNothingOfTheValidatorsOfItsOldSet() {
+        health.put("progress", "LEFT_BEHIND");
+
+        assertThat(String.join("\n", lines())).contains("cannot tell").doesNotContain("votes:", "nothing comes");
+    }
 }

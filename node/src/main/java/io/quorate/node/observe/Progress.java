@@ -15,5 +15,10 @@ public enum Progress {
     /** No block becomes final, and no peer is ahead. */
     STALLED,
     /** The node does not run: its data are only read. */
-    STOPPED
+    STOPPED;
+
+    /** Whether peers have blocks that this node lacks. */
+    boolean isBehind() {
+        return this == CATCHING_UP || this == BEHIND || this == LEFT_BEHIND;
+    }
 }

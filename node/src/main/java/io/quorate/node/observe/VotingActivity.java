@@ -73,14 +73,18 @@ public final class VotingActivity implements Observer {
         this.nanos = nanos;
     }
 
-    /** Tells which peers are connected now, which validator this node is, and whether new blocks become final. */
-    public void connected(List<PeerSummary> peers, Optional<PublicKey> self, boolean finalizing) {
-        this.finalizing = finalizing;
-        cutOff = peers.stream().allMatch(PeerSummary::isSilent);
-        reached = Stream.concat(
-                        self.stream(),
-                        peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream()))
-                .collect(Collectors.toUnmodifiableSet());
+    /** Tells which peers are connected now, which validator this node is, and what it sees of the chain. */
+    public void connected(List<PeerSummary> peers, Optional<PublicKey> self, Progress progress) {
+        finalizing = progress == Progress.FINALIZING;
+        // A node that is behind has only old certificates, which say nothing of who votes today.
+        boolean behind = progress.isBehind();
+        cutOff = behind || peers.stream().allMatch(PeerSummary::isSilent);
+        reached = behind
+                ? Set.of()
+                : Stream.concat(
+                                self.stream(),
+                                peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream()))
+                        .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -96,7 +100,7 @@ public final class VotingActivity implements Observer {
                 .isPresent();
     }
 
-    /** How long a validator has been silent while others voted; empty if it votes, or this node hears no peer. */
+    /** How long a validator has been silent while others voted; empty if it votes, or this node hears no peer or is behind. */
     public Optional<Duration> silence(PublicKey validator) {
         Voter voter = voters.get(validator);
         if (voter == null || cutOff) {

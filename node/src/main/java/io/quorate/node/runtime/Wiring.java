@@ -438,7 +438,7 @@ final class Wiring {
             votingActivity.connected(
                     connected,
                     snapshot.self().map(self -> snapshot.epoch().set().get(self).key()),
-                    stallDetector.isFinalizing());
+                    stallDetector.progress());
             peerLog.summarize();
             diskReserve.check();
             maintenance.startDue();

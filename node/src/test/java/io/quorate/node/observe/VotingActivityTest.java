@@ -151,7 +151,7 @@ class VotingActivityTest {
         assertThat(scrape(set)).contains("consensus_active_participants 4.0");
 
         pass(Duration.ofSeconds(11));
-        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0), false);
+        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0), Progress.STALLED);
 
         assertThat(scrape(set))
                 .contains(
@@ -172,10 +172,10 @@ class VotingActivityTest {
         vote(Round.of(1, 2), 0);
         pass(Duration.ofSeconds(38));
 
-        activity.connected(List.of(peer(1, 38)), key(0), false);
+        activity.connected(List.of(peer(1, 38)), key(0), Progress.STALLED);
         assertThat(silence(1)).isEmpty();
 
-        activity.connected(List.of(peer(1, 0)), key(0), false);
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
         assertThat(silence(1)).isPresent();
         assertThat(scrape(set)).contains("consensus_active_participants 1.0");
     }
@@ -189,10 +189,10 @@ class VotingActivityTest {
         activity.certified(
                 new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
 
-        activity.connected(List.of(peer(1, 0)), key(0), false);
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
         assertThat(scrape(set)).contains("consensus_active_participants 2.0");
 
-        activity.connected(List.of(peer(1, 0)), key(0), true);
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
         assertThat(scrape(set)).contains("consensus_active_participants 3.0");
     }
 
@@ -203,5 +203,16 @@ class VotingActivityTest {
         pass(Duration.ofSeconds(20));
 
         assertThat(List.of(silence(0), silence(1), silence(2), silence(3))).containsOnly(Optional.empty());
+    }
+
+    @Test
+    void aNodeThatIsLeftBehindAccusesNobody() {
+        vote(Round.of(1, 1), 0, 1, 2);
+        pass(Duration.ofSeconds(25));
+
+        activity.connected(List.of(peer(1, 0), peer(3, 0)), key(0), Progress.LEFT_BEHIND);
+
+        assertThat(silence(3)).isEmpty();
+        assertThat(scrape(set)).contains("consensus_active_participants 0.0");
     }
 }

@@ -73,7 +73,7 @@ class LauncherTest {
         assertThat(ran.out()).isEmpty();
         assertThat(ran.err())
                 .isEqualTo(
-                        "quorate: the limit for open files is 40, and a node needs 512: raise it with ulimit -n, or with"
+                        "quorate: the limit for open files is 40, and a node needs 1024: raise it with ulimit -n, or with"
                                 + " LimitNOFILE in a systemd unit\n");
     }
 

@@ -107,7 +107,7 @@ final class Servers implements AutoCloseable {
         return RpcConfig.at(rpc.listen())
                 .withVotesAMinute(rpc.votesPerMinute())
                 .withAccess(access)
-                .withHttp(HttpLimits.DEFAULT.withConnections(rpc.connections()));
+                .withHttp(HttpLimits.DEFAULT.withConnections(OpenFiles.connections(rpc.connections())));
     }
 
     private static RpcServer rpc(RpcConfig settings, Node node, NodeConfig config) {

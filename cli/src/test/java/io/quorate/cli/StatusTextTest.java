@@ -86,7 +86,8 @@ class StatusTextTest {
 
     @Test
     void aNodeThatIsLeftBehindSaysNothingOfTheValidatorsOfItsOldSet() {
-        health.put("progress", "LEFT_BEHIND");
+        health.put("progress", "LEFT_BEHIND").putArray("notConnected").add(member(1, "bob"));
+        validators.add(member(1, "bob"));
 
         assertThat(String.join("\n", lines())).contains("cannot tell").doesNotContain("votes:", "nothing comes");
     }

@@ -475,6 +475,11 @@ final class Database implements AutoCloseable {
         });
     }
 
+    /** The size of a column's table files, in bytes. */
+    long tableBytes(Column column) {
+        return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
+    }
+
     /** Blocks until all writes so far are durable. */
     void sync() {
         change(rocks::syncWal);

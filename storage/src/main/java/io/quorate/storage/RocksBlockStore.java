@@ -286,6 +286,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         listener = newListener;
     }
 
+    /** The size of the state on disk, in bytes. A merge of its files may write as much again. */
+    public long stateBytes() {
+        return database.tableBytes(Column.STATE);
+    }
+
     @Override
     public void sync() {
         if (unsynced) {

@@ -12,23 +12,30 @@ import org.slf4j.LoggerFactory;
 public final class DiskReserve {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** The reserve is a tenth of the disk, and at most this many bytes. */
+    /** A tenth of the disk is kept for the others' transactions. At least the logs and the journal must fit in it. */
+    private static final long MIN_BYTES = 300_000_000;
+
     private static final long MAX_BYTES = 5_000_000_000L;
 
-    private final long reserve;
+    /** Each merge copies the state, and the snapshots keep the files of earlier merges. */
+    private static final int STATE_COPIES = 3;
+
+    private final long fixed;
+    private final LongSupplier state;
     private final LongSupplier free;
     private volatile boolean reached;
 
-    /** Both sizes are in bytes. */
-    DiskReserve(long total, LongSupplier free) {
-        this.reserve = Math.min(MAX_BYTES, total / 10);
+    /** All sizes are in bytes. */
+    DiskReserve(long total, LongSupplier free, LongSupplier state) {
+        this.fixed = Math.max(MIN_BYTES, Math.min(MAX_BYTES, total / 10));
+        this.state = state;
         this.free = free;
         check();
     }
 
-    /** The reserve of the disk that holds a directory. */
-    public static DiskReserve of(Path directory) {
-        return new DiskReserve(directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace);
+    /** The reserve of the disk that holds a directory, for a state of so many bytes. */
+    public static DiskReserve of(Path directory, LongSupplier state) {
+        return new DiskReserve(directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace, state);
     }
 
     /** Whether strangers' transactions must be refused. */
@@ -39,6 +46,7 @@ public final class DiskReserve {
     /** Reads the free space, and logs a change. */
     public void check() {
         long bytes = free.getAsLong();
+        long reserve = fixed + STATE_COPIES * state.getAsLong();
         // The free space swings while the database merges its files. The margin keeps that out of the log.
         if (reached && bytes >= reserve + reserve / 4) {
             reached = false;
@@ -46,9 +54,10 @@ public final class DiskReserve {
         } else if (!reached && bytes < reserve) {
             reached = true;
             LOG.warn(
-                    "the disk has only {} MB free, so this node refuses transactions of strangers: enlarge the disk, or use"
-                            + " --pruning",
-                    bytes / 1_000_000);
+                    "the disk has {} MB free and this node keeps {} MB in reserve, so it refuses transactions of strangers:"
+                            + " enlarge the disk, or use --pruning",
+                    bytes / 1_000_000,
+                    reserve / 1_000_000);
         }
     }
 }

@@ -167,7 +167,7 @@ final class Wiring {
                 votes,
                 instruments.counted(SignatureSchemes.ed25519()),
                 new SeenTransactions(SeenTransactions.CAPACITY));
-        this.diskReserve = DiskReserve.of(base.root());
+        this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         CertifiedSubjects certified = new CertifiedSubjects(published::sets);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(verifier, keys.validator()::holds, certified),

@@ -19,22 +19,31 @@ class DiskReserveTest {
 
     @Test
     void theLastTenthIsKeptUntilClearlyMoreIsFree() {
-        DiskReserve reserve = new DiskReserve(20 * GB, free::get);
+        DiskReserve reserve = new DiskReserve(20 * GB, free::get, () -> 0);
 
         try (LogCapture log = new LogCapture("quorate.node")) {
             assertThat(reachedAt(reserve, 2 * GB)).isFalse();
             assertThat(reachedAt(reserve, 2 * GB - 1)).isTrue();
             assertThat(reachedAt(reserve, 2 * GB + 1)).isTrue();
             assertThat(reachedAt(reserve, 3 * GB)).isFalse();
-            assertThat(log.lines()).singleElement().asString().contains("only 1999 MB free");
+            assertThat(log.lines()).singleElement().asString().contains("has 1999 MB free");
         }
     }
 
     @Test
     void aLargeDiskKeepsFiveGigabytes() {
-        DiskReserve reserve = new DiskReserve(4_000 * GB, free::get);
+        DiskReserve reserve = new DiskReserve(4_000 * GB, free::get, () -> 0);
 
         assertThat(reachedAt(reserve, 5 * GB)).isFalse();
         assertThat(reachedAt(reserve, 5 * GB - 1)).isTrue();
+    }
+
+    /** With a tenth alone, one merge filled disks of 1 GB, and the validators could not start again. */
+    @Test
+    void thereIsRoomForMergesAndSnapshotsOfTheState() {
+        DiskReserve reserve = new DiskReserve(GB, free::get, () -> GB / 10);
+
+        assertThat(reachedAt(reserve, 600_000_000)).isFalse();
+        assertThat(reachedAt(reserve, 599_999_999)).isTrue();
     }
 }

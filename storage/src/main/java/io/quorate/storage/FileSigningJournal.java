@@ -41,6 +41,9 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     private final AtomicBoolean extending = new AtomicBoolean();
     private final JournalBatch pending = new JournalBatch();
     private boolean appended;
+    /** The size after the last replacement. If that is large, the journal must not be rewritten again at once. */
+    private long liveBytes;
+
     private Segment segment;
     private @Nullable CompletableFuture<JournalDirectory.Handle> next;
 
@@ -130,7 +133,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
 
     @Override
     public boolean isFull() {
-        return segment.end() >= limits.fullBytes();
+        return segment.end() >= Math.max(limits.fullBytes(), 2 * liveBytes);
     }
 
     /** {@inheritDoc} Unsynced entries are discarded, too. */
@@ -154,6 +157,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
             fresh.force();
             files.adopt();
             segment = fresh;
+            liveBytes = fresh.end();
         } catch (IOException e) {
             throw failed("replace", e);
         }

@@ -83,6 +83,9 @@ class FileSigningJournalTest {
             try (FileSigningJournal journal = FileSigningJournal.open(base, CHAIN, SMALL)) {
                 assertThat(CrashingJournal.entries(journal)).isEqualTo(many);
                 journal.replace(many);
+                assertThat(journal.isFull())
+                        .as("another rewrite would free nothing")
+                        .isFalse();
             }
             try (FileSigningJournal journal = FileSigningJournal.open(base, CHAIN, SMALL)) {
                 assertThat(CrashingJournal.entries(journal)).isEqualTo(many);

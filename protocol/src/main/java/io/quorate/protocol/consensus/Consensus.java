@@ -286,6 +286,18 @@ public final class Consensus {
         return equivocations.against(epoch, dissent);
     }
 
+    /**
+     * Whether a certificate that nobody asked for is of no use: a much later view is final, and this replica is far from
+     * applying it. Anybody can replay all certificates of an epoch, and a replica that is behind would keep each one.
+     */
+    public boolean isSurplus(Certificate certificate) {
+        long view = certificate.view().number();
+        return certificate.round().epoch().equals(epoch.epoch())
+                && view - epoch.finalized().number() > ConsensusConfig.WINDOW
+                && highestFinalization().number() - view > ConsensusConfig.WINDOW
+                && epoch.known(certificate.view()).isEmpty();
+    }
+
     /** Called for a verified certificate; false if it is known or of no use. */
     public boolean onCertificate(Verified<Certificate> verified) {
         equivocations.onCertificate(epoch, verified.value());

@@ -258,7 +258,7 @@ public final class Replica implements Ingress.Knowledge {
                     .ifPresent(entry -> onKnownCertificate(from, entry));
             onProposal(from, fresh.proposal(), fresh.entry());
         } else if (received.content() instanceof Content.NewCertificate fresh) {
-            onCertificate(from, fresh.certificate());
+            onUnaskedCertificate(from, fresh.certificate());
         } else if (received.content() instanceof Content.NewTransactions fresh) {
             onTransactions(from, ((Message.TransactionsMessage) message).round(), fresh.transactions());
         } else if (received.content() instanceof Content.NewBlock fresh) {
@@ -329,7 +329,7 @@ public final class Replica implements Ingress.Knowledge {
 
     /** A proposal, with the certificate that came with it. */
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry) {
-        entry.ifPresent(certificate -> onCertificate(from, certificate));
+        entry.ifPresent(certificate -> onUnaskedCertificate(from, certificate));
         Vote vote = proposal.value().proposal().vote();
         keyGuard.onVote(vote);
         recordAuthor(from, vote);
@@ -422,6 +422,12 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
+    private void onUnaskedCertificate(PeerId from, Verified<Certificate> certificate) {
+        if (!consensus.isSurplus(certificate.value())) {
+            onCertificate(from, certificate);
+        }
+    }
+
     private void onCertificate(PeerId from, Verified<Certificate> certificate) {
         peers.recordShown(from, certificate.value().subject());
         consensus.state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
@@ -442,7 +448,10 @@ public final class Replica implements Ingress.Knowledge {
         if (!byHeight && !fetcher.expects(body.id())) {
             return;
         }
-        finalization.ifPresent(certificate -> onCertificate(from, certificate));
+        finalization
+                .filter(certificate -> certificate.value().subject().block().equals(body.id())
+                        || !consensus.isSurplus(certificate.value()))
+                .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {
             addBlock(block);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
@@ -136,6 +137,20 @@ class LivenessTest {
                 .extracting(held -> held.view().number())
                 .hasSize(16)
                 .startsWith(1L, 2L);
+    }
+
+    /** Anybody can read an epoch's certificates. They once filled the heap and the journal of a node that was behind. */
+    @Test
+    void aReplicaThatIsBehindKeepsNoReplayedCertificatesOfDecidedViews() {
+        Block block = chain.block(chain.root, 1, 5_000);
+        Solo one = new Solo(chain, 0).start().certify(finalizes(10_000, 9_999, block), 1, 2, 3);
+
+        for (int view = 9_900; view > 100; view -= 20) {
+            one.certify(nullifies(view), 1, 2, 3).certify(notarizes(view, view - 1, block), 1, 2, 3);
+        }
+
+        assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
+        assertThat(one.cast()).noneMatch(subject -> subject.view().number() < 10_000);
     }
 
     @Test

@@ -76,6 +76,7 @@ final class VoteCommand extends ClientCommand {
                 .put("height", done.height())
                 .put("txId", done.id().toString());
         result.finalDecision().ifPresent(decided -> answer.put("finalDecision", decided));
+        result.closedWithoutResult().ifPresent(status -> answer.put("closed", status.name()));
         return answer;
     }
 
@@ -85,6 +86,8 @@ final class VoteCommand extends ClientCommand {
                 + text(answer, "voteCount") + " on " + Quoted.of(decision) + "; "
                 + (answer.hasNonNull("finalDecision")
                         ? "decided: " + Quoted.of(text(answer, "finalDecision"))
-                        : "not decided yet"));
+                        : answer.hasNonNull("closed")
+                                ? "closed without a result: " + text(answer, "closed")
+                                : "not decided yet"));
     }
 }

@@ -32,6 +32,11 @@ public sealed interface Result {
         public boolean quorumReached() {
             return status == Decision.Status.DECIDED;
         }
+
+        /** The decision's status, if this vote closed it and no value has won. */
+        public Optional<Decision.Status> closedWithoutResult() {
+            return Optional.of(status).filter(now -> now.isClosed() && !quorumReached());
+        }
     }
 
     /**

@@ -499,11 +499,15 @@ class LedgerTableTest {
                             "system.quorum.open",
                             with("decision", topic, "quorum", "supermajority", "totalInstances", 3));
 
-            List<String> instances = List.of(instanceOf(sender), instanceOf(sender), instanceOf(sender));
+            List<String> instances = List.of(instanceOf(sender), instanceOf(sender));
             ledger().succeed(sender, List.of(vote(instances.get(0), topic, "a"), vote(instances.get(1), topic, "b")));
             assertThat(ledger().decision(topic).path("status").asText()).isEqualTo("OPEN");
-            ledger().succeed(sender, vote(instances.get(2), topic, "c"));
+            String last = ledger().name("last");
+            alice().result("system.register", with("instanceId", last));
+            JsonNode voted =
+                    alice().result("system.quorum.vote", with("instanceId", last, "decision", topic, "value", "c"));
 
+            assertThat(voted.path("closed").asText()).as("the voter is told").isEqualTo("NO_CONSENSUS");
             assertThat(ledger().decision(topic).path("status").asText()).isEqualTo("NO_CONSENSUS");
             assertThat(ledger().decision(topic).has("result")).isFalse();
         }

@@ -65,6 +65,9 @@ final class VoteMethods {
             @Doc("the decided value, if there is one; omitted if the values of a batch are too long together")
             Optional<String> finalDecision,
 
+            @Doc("the decision's status, if this vote closed it without a result")
+            Optional<String> closed,
+
             @Doc("number of votes on the decision, including this one")
             int voteCount,
 
@@ -84,6 +87,7 @@ final class VoteMethods {
                     done.isPresent(),
                     vote.filter(Result.Voted::quorumReached).isPresent(),
                     vote.flatMap(Result.Voted::finalDecision),
+                    vote.flatMap(Result.Voted::closedWithoutResult).map(Enum::name),
                     vote.map(Result.Voted::voteCount).orElse(0),
                     vote.map(Result.Voted::quorum),
                     done.map(Executed::height),
@@ -92,7 +96,7 @@ final class VoteMethods {
         }
 
         Voted withoutDecision() {
-            return new Voted(voted, quorumReached, Optional.empty(), voteCount, quorum, height, txId, reason);
+            return new Voted(voted, quorumReached, Optional.empty(), closed, voteCount, quorum, height, txId, reason);
         }
     }
 

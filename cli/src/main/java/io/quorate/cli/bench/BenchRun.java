@@ -90,7 +90,8 @@ record BenchRun(
             List<NodeLink> links = new ArrayList<>();
             List<HttpPool> pools = new ArrayList<>(chains.keySet());
             while (links.size() < pools.size()) {
-                links.add(new RpcLink(new FailoverPool(List.copyOf(pools)), options.timeout(), bytes));
+                links.add(
+                        new RpcLink(new FailoverPool(List.copyOf(pools), System::nanoTime), options.timeout(), bytes));
                 Collections.rotate(pools, -1);
             }
             Measurement measurement = measure(links, presigned);

@@ -2,34 +2,62 @@ package io.quorate.cli.bench;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Posts to one node, and to the next ones if that node is stopping or away. This is safe, because a transaction
- * executes at most once.
- *
- * @param nodes in the order in which they are tried
+ * executes at most once. Thread-safe if the pools are.
  */
-record FailoverPool(List<? extends HttpPool> nodes) implements HttpPool {
+final class FailoverPool implements HttpPool {
     private static final Set<String> AWAY =
             Set.of(FailureKinds.CONNECTION_REFUSED, FailureKinds.CONNECTION_LOST, FailureKinds.http(503));
 
+    /** A node that was restarted answers before it has caught up. So it gets its requests back only after this time. */
+    private static final long REST_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final List<? extends HttpPool> nodes;
+    private final LongSupplier nanoClock;
+    private final AtomicLongArray restsUntil;
+
+    /** @param nodes in the order in which they are tried */
+    FailoverPool(List<? extends HttpPool> nodes, LongSupplier nanoClock) {
+        this.nodes = nodes;
+        this.nanoClock = nanoClock;
+        this.restsUntil = new AtomicLongArray(
+                nodes.stream().mapToLong(node -> nanoClock.getAsLong()).toArray());
+    }
+
     @Override
     public boolean free() {
-        return nodes.get(0).free();
+        return nodes.get(first()).free();
+    }
+
+    /** The first node that does not rest; if all do, the one that was away longest ago. */
+    private int first() {
+        long now = nanoClock.getAsLong();
+        int first = 0;
+        for (int node = 1; node < nodes.size() && restsUntil.get(first) - now > 0; node++) {
+            first = restsUntil.get(node) - restsUntil.get(first) < 0 ? node : first;
+        }
+        return first;
     }
 
     @Override
     public void post(byte[] body, long limitNanos, Consumer<Reply> answer) {
-        post(0, body, limitNanos, answer);
+        int first = first();
+        post(first, first, body, limitNanos, answer);
     }
 
-    private void post(int node, byte[] body, long limitNanos, Consumer<Reply> answer) {
+    private void post(int first, int node, byte[] body, long limitNanos, Consumer<Reply> answer) {
         nodes.get(node).post(body, limitNanos, reply -> {
             if (reply instanceof Reply.Lost lost && AWAY.contains(lost.kind())) {
-                for (int next = node + 1; next < nodes.size(); next++) {
+                restsUntil.set(node, nanoClock.getAsLong() + REST_NANOS);
+                for (int next = (node + 1) % nodes.size(); next != first; next = (next + 1) % nodes.size()) {
                     if (nodes.get(next).free()) {
-                        post(next, body, limitNanos, answer);
+                        post(first, next, body, limitNanos, answer);
                         return;
                     }
                 }

@@ -46,7 +46,7 @@ class RpcLinkTest {
         FakePool second = new FakePool();
         List<Reply> replies = new ArrayList<>();
         Reply refused = new Reply.Lost(FailureKinds.CONNECTION_REFUSED);
-        new FailoverPool(List.of(pool, second)).post(new byte[] {'x'}, 1, replies::add);
+        new FailoverPool(List.of(pool, second), () -> 0).post(new byte[] {'x'}, 1, replies::add);
 
         pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.http(503)));
         assertThat(second.bodies).containsExactly("x");
@@ -54,6 +54,23 @@ class RpcLinkTest {
 
         second.waiting.remove(0).accept(refused);
         assertThat(replies).containsExactly(refused);
+    }
+
+    @Test
+    void aNodeThatWasAwayGetsTimeToCatchUp() {
+        FakePool second = new FakePool();
+        long[] nanos = {0};
+        FailoverPool both = new FailoverPool(List.of(pool, second), () -> nanos[0]);
+        both.post(new byte[] {'a'}, 1, reply -> {});
+        pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.CONNECTION_REFUSED));
+
+        second.waiting.clear();
+        both.post(new byte[] {'b'}, 1, reply -> {});
+        nanos[0] = 60_000_000_000L;
+        both.post(new byte[] {'c'}, 1, reply -> {});
+
+        assertThat(second.bodies).containsExactly("a", "b");
+        assertThat(pool.bodies).containsExactly("a", "c");
     }
 
     /** Keeps the requests until the test answers them. */

@@ -184,12 +184,12 @@ public final class LogObserver implements Observer {
         if (now - lastNanos >= LINE_INTERVAL_NANOS) {
             String before = blocks > 1 ? " (" + (blocks - 1) + " more before it)" : "";
             LOG.info(
-                    "finalized {} {} with {} {}, view {}{}",
+                    "finalized {} {} with {} {}, {}{}",
                     block.height(),
                     block.id().shortHex(),
                     transactions,
                     transactions == 1 ? "transaction" : "transactions",
-                    round,
+                    certificate.isPresent() ? "view " + round : "through a later block",
                     before);
             lastNanos = now;
             blocks = 0;

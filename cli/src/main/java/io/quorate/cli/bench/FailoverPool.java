@@ -3,13 +3,12 @@ package io.quorate.cli.bench;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Posts to one node, and to the next ones if that node is stopping or away. This is safe, because a transaction
- * executes at most once. Thread-safe if the pools are.
+ * executes at most once. For the thread of the pools.
  */
 final class FailoverPool implements HttpPool {
     private static final Set<String> AWAY =
@@ -20,44 +19,48 @@ final class FailoverPool implements HttpPool {
 
     private final List<? extends HttpPool> nodes;
     private final LongSupplier nanoClock;
-    private final AtomicLongArray restsUntil;
+    private final long[] restsUntil;
+
+    /** The node that gets the next request. */
+    private int next;
 
     /** @param nodes in the order in which they are tried */
     FailoverPool(List<? extends HttpPool> nodes, LongSupplier nanoClock) {
         this.nodes = nodes;
         this.nanoClock = nanoClock;
-        this.restsUntil = new AtomicLongArray(
-                nodes.stream().mapToLong(node -> nanoClock.getAsLong()).toArray());
+        this.restsUntil =
+                nodes.stream().mapToLong(node -> nanoClock.getAsLong()).toArray();
     }
 
     @Override
     public boolean free() {
-        return nodes.get(first()).free();
+        return nodes.get(next).free();
     }
 
     /** The first node that does not rest; if all do, the one that was away longest ago. */
     private int first() {
         long now = nanoClock.getAsLong();
         int first = 0;
-        for (int node = 1; node < nodes.size() && restsUntil.get(first) - now > 0; node++) {
-            first = restsUntil.get(node) - restsUntil.get(first) < 0 ? node : first;
+        for (int node = 1; node < nodes.size() && restsUntil[first] - now > 0; node++) {
+            first = restsUntil[node] - restsUntil[first] < 0 ? node : first;
         }
         return first;
     }
 
     @Override
     public void post(byte[] body, long limitNanos, Consumer<Reply> answer) {
-        int first = first();
-        post(first, first, body, limitNanos, answer);
+        post(next, next, body, limitNanos, answer);
+        next = first();
     }
 
     private void post(int first, int node, byte[] body, long limitNanos, Consumer<Reply> answer) {
         nodes.get(node).post(body, limitNanos, reply -> {
             if (reply instanceof Reply.Lost lost && AWAY.contains(lost.kind())) {
-                restsUntil.set(node, nanoClock.getAsLong() + REST_NANOS);
-                for (int next = (node + 1) % nodes.size(); next != first; next = (next + 1) % nodes.size()) {
-                    if (nodes.get(next).free()) {
-                        post(first, next, body, limitNanos, answer);
+                restsUntil[node] = nanoClock.getAsLong() + REST_NANOS;
+                next = first();
+                for (int other = (node + 1) % nodes.size(); other != first; other = (other + 1) % nodes.size()) {
+                    if (nodes.get(other).free()) {
+                        post(first, other, body, limitNanos, answer);
                         return;
                     }
                 }

@@ -65,8 +65,8 @@ class RpcLinkTest {
         pool.waiting.remove(0).accept(new Reply.Lost(FailureKinds.CONNECTION_REFUSED));
 
         second.waiting.clear();
-        both.post(new byte[] {'b'}, 1, reply -> {});
         nanos[0] = 60_000_000_000L;
+        both.post(new byte[] {'b'}, 1, reply -> {});
         both.post(new byte[] {'c'}, 1, reply -> {});
 
         assertThat(second.bodies).containsExactly("a", "b");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "",
             "Asks one node, which answers however stuck it is. The exit status is 0 only if new blocks become final, and"
-                    + " else 1, also while the node catches up on old ones. If no quorum is connected, it waits some seconds to see whether blocks still come."
+                    + " else 1, also while the node catches up on old ones, or is a validator that lacks its key or has fallen silent. If no quorum is connected, it waits some seconds to see whether blocks still come."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 final class DiagnoseCommand implements Callable<Integer> {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,11 +89,18 @@ public final class StallDetector {
         return progress == Progress.FINALIZING;
     }
 
-    /** Checks for progress. Call from one thread only. */
-    public void check(ReplicaSnapshot snapshot, List<PeerSummary> peers) {
+    /** Checks at once if the last check found a problem at a lower height, so that no answer contradicts its own height. */
+    public synchronized void refresh(ReplicaSnapshot snapshot, Supplier<List<PeerSummary>> peers) {
+        if (reason.isPresent() && snapshot.head().height().number() > height) {
+            check(snapshot, peers.get());
+        }
+    }
+
+    /** Checks for progress. Thread-safe. */
+    public synchronized void check(ReplicaSnapshot snapshot, List<PeerSummary> peers) {
         long now = nanoClock.getAsLong();
         long current = snapshot.head().height().number();
-        if (current != height) {
+        if (current > height) {
             started = height >= 0;
             height = current;
             movedNanos = now;

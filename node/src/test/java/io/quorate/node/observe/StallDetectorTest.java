@@ -327,4 +327,14 @@ class StallDetectorTest {
         assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), liar, liar, liar))
                 .startsWith("no block became final");
     }
+
+    @Test
+    void aHaltIsOverAsSoonAsSomebodyAsksAfterANewBlock() {
+        assertThat(reasonAmong(7)).startsWith("no block became final");
+
+        detector.refresh(at(7, VOTES, Optional.empty()), List::of);
+        assertThat(detector.reason()).isPresent();
+        detector.refresh(at(8, VOTES, Optional.empty()), List::of);
+        assertThat(detector.reason()).isEmpty();
+    }
 }

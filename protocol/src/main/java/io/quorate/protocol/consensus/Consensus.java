@@ -27,6 +27,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +39,9 @@ import java.util.function.Supplier;
  * a step.
  */
 public final class Consensus {
+    /** A replica that is behind takes no unasked votes or certificates of further views once it knows this many. */
+    private static final int VIEWS_WHILE_BEHIND = 1_024;
+
     private final ConsensusConfig config;
     private final Effects effects;
     private final Function<ValidatorSet, Optional<PublicKey>> keys;
@@ -287,15 +291,21 @@ public final class Consensus {
     }
 
     /**
-     * Whether a certificate that nobody asked for is of no use: a much later view is final, and this replica is far from
-     * applying it. Anybody can replay all certificates of an epoch, and a replica that is behind would keep each one.
+     * Whether votes and certificates of a round are of no use if they come unasked, as this replica is far from applying
+     * them. Anybody can replay all those of an epoch, and a replica that is behind would keep each one. It gets the
+     * certificates that it needs with their blocks.
+     *
+     * @param behind whether peers are known to have final blocks that this replica lacks
      */
-    public boolean isSurplus(Certificate certificate) {
-        long view = certificate.view().number();
-        return certificate.round().epoch().equals(epoch.epoch())
-                && view - epoch.finalized().number() > ConsensusConfig.WINDOW
-                && highestFinalization().number() - view > ConsensusConfig.WINDOW
-                && epoch.known(certificate.view()).isEmpty();
+    public boolean isSurplus(Round round, BooleanSupplier behind) {
+        long view = round.view().number();
+        if (!round.epoch().equals(epoch.epoch())
+                || view - epoch.finalized().number() <= ConsensusConfig.WINDOW
+                || !epoch.certificates(round.view()).isEmpty()) {
+            return false;
+        }
+        return highestFinalization().number() - view > ConsensusConfig.WINDOW
+                || (epoch.size() >= VIEWS_WHILE_BEHIND && (finalizer.target().isPresent() || behind.getAsBoolean()));
     }
 
     /** Called for a verified certificate; false if it is known or of no use. */

@@ -112,6 +112,11 @@ final class EpochState {
         return views.computeIfAbsent(view, v -> new ViewState(v, set()));
     }
 
+    /** The number of known views. */
+    int size() {
+        return views.size();
+    }
+
     Optional<ViewState> known(View view) {
         return Optional.ofNullable(views.get(view));
     }

@@ -15,8 +15,6 @@ import java.util.TreeMap;
 
 /** Applies finalizations: executes and commits the blocks up to the finalized one, once all of them are here. */
 final class Finalizer {
-    private static final int LIMIT = 1_024;
-
     /**
      * Maximum work of one step, in operations: a fraction of a second. A replica that is behind may have thousands of
      * blocks to commit. It must send messages and answer timers meanwhile.
@@ -32,7 +30,7 @@ final class Finalizer {
     private final ConsensusConfig config;
     private final BlockTree tree;
     private final Effects effects;
-    /** Finalizations that are not applied yet, by view. If there are too many, the second highest is dropped. */
+    /** Finalizations that are not applied yet, by view. None may be dropped: its view holds it too, so it would not be added again. */
     private final TreeMap<View, Certificate> waiting = new TreeMap<>();
 
     /** Work of the current step. */
@@ -73,9 +71,6 @@ final class Finalizer {
 
     void add(Certificate finalization) {
         waiting.put(finalization.view(), finalization);
-        if (waiting.size() > LIMIT) {
-            waiting.remove(waiting.lowerKey(waiting.lastKey()));
-        }
     }
 
     void clear() {

@@ -331,6 +331,9 @@ public final class Replica implements Ingress.Knowledge {
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry) {
         entry.ifPresent(certificate -> onUnaskedCertificate(from, certificate));
         Vote vote = proposal.value().proposal().vote();
+        if (isSurplus(vote.subject().round())) {
+            return;
+        }
         keyGuard.onVote(vote);
         recordAuthor(from, vote);
         Block block = proposal.value().proposal().block();
@@ -344,6 +347,9 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onVote(PeerId from, Verified<Vote> vote) {
+        if (isSurplus(vote.value().subject().round())) {
+            return;
+        }
         keyGuard.onVote(vote.value());
         recordAuthor(from, vote.value());
         if (consensus.onVote(vote)) {
@@ -423,9 +429,14 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onUnaskedCertificate(PeerId from, Verified<Certificate> certificate) {
-        if (!consensus.isSurplus(certificate.value())) {
+        if (!isSurplus(certificate.value().round())) {
             onCertificate(from, certificate);
         }
+    }
+
+    private boolean isSurplus(Round round) {
+        return consensus.isSurplus(
+                round, () -> catchUp.target(head().height(), set()).isPresent());
     }
 
     private void onCertificate(PeerId from, Verified<Certificate> certificate) {
@@ -450,7 +461,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         finalization
                 .filter(certificate -> certificate.value().subject().block().equals(body.id())
-                        || !consensus.isSurplus(certificate.value()))
+                        || !isSurplus(certificate.value().round()))
                 .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {

@@ -153,6 +153,20 @@ class LivenessTest {
         assertThat(one.cast()).noneMatch(subject -> subject.view().number() < 10_000);
     }
 
+    /** Each is the highest so far. A replica that is epochs behind does not know the last one of its epoch. */
+    @Test
+    void certificatesThatAreReplayedInOrderAreBoundedToo() {
+        Block block = chain.block(chain.root, 1, 5_000);
+        Solo one = new Solo(chain, 0).start();
+
+        for (int view = 100; view < 1_500; view++) {
+            Subject subject = finalizes(view, view - 1, block);
+            one.certify(subject, 1, 2, 3).votes(subject, 1, 2, 3);
+        }
+
+        assertThat(one.round().view().number()).isBetween(1_000L, 1_200L);
+    }
+
     @Test
     void anInternalFailureWhileExecutingAProposalMakesItInvalid() {
         solo.application = new Failing();

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -483,6 +484,12 @@ final class Database implements AutoCloseable {
     /** Blocks until all writes so far are durable. */
     void sync() {
         change(rocks::syncWal);
+    }
+
+    /** Tells whether all views that are open now have been closed. Until then they keep what was deleted after they began. */
+    BooleanSupplier whenViewsClosed() {
+        List<View> now = List.copyOf(views);
+        return () -> now.stream().noneMatch(views::contains);
     }
 
     /** A consistent view of the current content. */

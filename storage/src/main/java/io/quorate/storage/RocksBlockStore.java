@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -43,6 +44,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     static final byte[] CHAIN = "chain".getBytes(StandardCharsets.US_ASCII);
     static final byte[] HEAD = "head".getBytes(StandardCharsets.US_ASCII);
     static final byte[] OLDEST = "oldest".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RECLAIMED = "reclaimed".getBytes(StandardCharsets.US_ASCII);
     static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
 
     /** operations.md, Memory and the virtual machine: changed state is written when it takes this much memory. */
@@ -71,7 +73,12 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private Consumer<Commit> listener = commit -> {};
 
     /** Below this height, the space of removed blocks is free. */
-    private Height reclaimed = Height.ZERO;
+    private Height reclaimed;
+
+    private volatile Optional<Removed> unreclaimed;
+
+    /** Blocks below a height are removed. Their space can be freed once no view of the database sees them. */
+    private record Removed(Height below, BooleanSupplier unseen) {}
 
     private RocksBlockStore(Database database, SyncedHeight synced, StateIndex index) {
         this.database = database;
@@ -80,6 +87,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         this.head = readHead();
         this.unsynced = head.isPresent();
         this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
+        this.reclaimed = read(Column.META, RECLAIMED, Records::height).orElse(Height.ZERO);
+        this.unreclaimed = removed();
         this.archived = certificates(Round.GENESIS, 1).stream()
                 .map(certificate -> certificate.round().epoch())
                 .findFirst()
@@ -372,9 +381,32 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * Frees the disk space of the blocks that {@link #pruneBlocks} has removed since the last call. Call it after many
      * removals, not after each: it rewrites the indexes of all blocks and transactions. Returns early if the store is
      * closed. For the same thread as {@code pruneBlocks}.
+     *
+     * <p>It frees nothing while a snapshot of the state is open that is older than the removal. Call it again when {@link
+     * #canReclaimSpace} says so.
      */
     public void reclaimSpace() {
-        Height end = oldest;
+        Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
+        if (removed.unseen().getAsBoolean()) {
+            reclaim(removed.below());
+            unreclaimed = removed();
+        } else {
+            unreclaimed = Optional.of(removed);
+        }
+    }
+
+    /** Whether {@link #reclaimSpace} has left space that it could free now. Any thread may ask. */
+    public boolean canReclaimSpace() {
+        return unreclaimed.filter(removed -> removed.unseen().getAsBoolean()).isPresent();
+    }
+
+    private Optional<Removed> removed() {
+        return oldest.isAfter(reclaimed)
+                ? Optional.of(new Removed(oldest, database.whenViewsClosed()))
+                : Optional.empty();
+    }
+
+    private void reclaim(Height end) {
         recent.checkpoint();
         database.flush();
         for (Column column : BY_HEIGHT) {
@@ -382,6 +414,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
         for (Column column : List.of(Column.IDS, Column.TRANSACTIONS, Column.RECENT)) {
             database.compact(column, new byte[0], LAST_HASH);
+        }
+        try (Database.Changes changes = database.new Changes()) {
+            changes.put(Column.META, RECLAIMED, Records.key(end));
+            changes.write();
         }
         reclaimed = end;
     }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * network.md, Snapshots, pruning: old blocks are removed, but the blocks that connect the present to genesis are kept.
@@ -112,6 +114,36 @@ class RemovalTest {
             // Of each five blocks one is the last of its epoch, and stays.
             assertThat(dataBytes(base)).isLessThan(before / 3);
             assertThat(store.block(new Height(blocks - 100))).isPresent();
+        }
+    }
+
+    /** A running node always has such views: the snapshots that it serves to peers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void spaceThatAViewHoldsIsFreedOnceItIsClosed(boolean restart) throws IOException {
+        int blocks = 2_000;
+        try (BasePath base = BasePath.open(directory)) {
+            RocksBlockStore store = open(base);
+            StoredSamples.Chain chain = new StoredSamples.Chain(1);
+            for (int i = 0; i < blocks; i++) {
+                store.commit(chain.next());
+            }
+            long before = dataBytes(base);
+            try (var unused = store.snapshot()) {
+                store.pruneBlocks(new Height(blocks - 100), blocks);
+                store.reclaimSpace();
+                assertThat(store.canReclaimSpace()).isFalse();
+            }
+            if (restart) {
+                store.close();
+            }
+            try (RocksBlockStore later = restart ? open(base) : store) {
+                assertThat(later.canReclaimSpace()).isTrue();
+                later.reclaimSpace();
+
+                assertThat(dataBytes(base)).isLessThan(before / 3);
+                assertThat(later.canReclaimSpace()).isFalse();
+            }
         }
     }
 

@@ -47,6 +47,8 @@ final class Maintenance implements AutoCloseable {
     private final Optional<Integer> kept;
     private final SnapshotSchedule schedule;
     private int sinceFailure;
+    private int sinceReclaiming;
+    private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(true);
     private CompletableFuture<Removal> pruning = CompletableFuture.completedFuture(new Removal(Height.ZERO, 0, false));
     private final ThreadPoolExecutor thread =
             new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_QUEUED), task -> {
@@ -75,6 +77,15 @@ final class Maintenance implements AutoCloseable {
             logFailure(takeSnapshot());
         }
         kept.ifPresent(this::removeSurplus);
+        if (store.canReclaimSpace()
+                && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= PAUSE : reclaiming.isDone())) {
+            sinceReclaiming = 0;
+            reclaiming = enqueue(() -> {
+                store.reclaimSpace();
+                return true;
+            });
+            logFailure(reclaiming);
+        }
     }
 
     private static void logFailure(CompletableFuture<?> task) {

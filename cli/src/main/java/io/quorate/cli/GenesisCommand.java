@@ -125,7 +125,8 @@ record GenesisCommand(Terminal terminal) {
         }
         FileErrors.explain(
                 "cannot write " + out.get(), () -> Files.write(out.get(), bytes, StandardOpenOption.CREATE_NEW));
-        terminal.print("wrote " + out.get() + ": chain " + name + " of " + members.size() + " validators, id " + chain);
+        terminal.print("wrote " + out.get() + ": chain " + name + " of " + members.size()
+                + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
         return 0;
     }
 

@@ -28,7 +28,10 @@ record StatusText(String url, JsonNode all) {
         lines.add("node        " + self(state, all.path("health")) + signing() + " at " + url);
         lines.add("chain       " + text(summary, "chain") + ", id " + shortened(text(summary, "chainId")));
         lines.add("height      " + text(state, "finalizedHeight") + " final"
-                + (state.hasNonNull("syncTarget") ? ", catching up to " + text(state, "syncTarget") : ""));
+                + (state.hasNonNull("syncTarget")
+                        ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
+                                + text(state, "syncTarget")
+                        : ""));
         lines.add("consensus   epoch " + text(state, "epoch") + ", view "
                 + text(state, "view") + ", led by " + member(state.path("leader")) + ", waits for "
                 + text(state, "waitingFor"));
@@ -82,6 +85,10 @@ record StatusText(String url, JsonNode all) {
                         Locale.ROOT, "  %-10s power %-6s %s", member(each), text(each, "power"), activity(each))));
     }
 
+    private boolean is(Progress progress) {
+        return all.at("/health/progress").asText().equals(progress.name());
+    }
+
     /** A validator's entry in a list of {@code consensus.health}. */
     private Optional<JsonNode> listed(String list, JsonNode validator) {
         return StreamSupport.stream(all.path("health").path(list).spliterator(), false)
@@ -91,8 +98,7 @@ record StatusText(String url, JsonNode all) {
 
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
-        String progress = all.at("/health/progress").asText();
-        if (progress.equals(Progress.STOPPED.name()) || progress.equals(Progress.LEFT_BEHIND.name())) {
+        if (is(Progress.STOPPED) || is(Progress.LEFT_BEHIND)) {
             return "this node cannot tell what it does now";
         }
         if (listed("wrongKey", validator).isPresent()) {

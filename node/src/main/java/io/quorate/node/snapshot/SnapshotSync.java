@@ -161,7 +161,11 @@ public final class SnapshotSync {
                 break;
             }
             BlockHeader header = chosen.get().offer().header();
-            LOG.info("fetching the state of block {} from {} peers", header.height(), servers.size());
+            LOG.info(
+                    "fetching the state of block {} from {} {}",
+                    header.height(),
+                    servers.size(),
+                    servers.size() == 1 ? "peer" : "peers");
             gap = false;
             fetch(servers);
             // A stranger that is asked alone can take minutes to fail, and there may be any number of them.

@@ -138,7 +138,8 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     }
 
     private void warn(String reason) {
-        if (!warned) {
+        // A closed socket sends nothing, whatever the network.
+        if (!warned && !group.isShuttingDown()) {
             warned = true;
             LOG.warn("--mdns finds no peers here ({}): name some with --bootnodes", reason);
         }

@@ -308,6 +308,16 @@ public final class Consensus {
                 || (epoch.size() >= VIEWS_WHILE_BEHIND && (finalizer.target().isPresent() || behind.getAsBoolean()));
     }
 
+    /** Whether a finalization waits for its blocks. */
+    public boolean hasWaitingFinalization() {
+        return finalizer.target().isPresent();
+    }
+
+    /** Whether a round is near the current one, so that this replica may still sign in it. */
+    public boolean isNear(Round round) {
+        return isOpen(round) && epoch.admits(round.view());
+    }
+
     /** Called for a verified certificate; false if it is known or of no use. */
     public boolean onCertificate(Verified<Certificate> verified) {
         equivocations.onCertificate(epoch, verified.value());

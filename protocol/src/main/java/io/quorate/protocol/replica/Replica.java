@@ -331,7 +331,7 @@ public final class Replica implements Ingress.Knowledge {
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry) {
         entry.ifPresent(certificate -> onUnaskedCertificate(from, certificate));
         Vote vote = proposal.value().proposal().vote();
-        if (isSurplus(vote.subject().round())) {
+        if (isSurplus(vote)) {
             return;
         }
         keyGuard.onVote(vote);
@@ -347,7 +347,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onVote(PeerId from, Verified<Vote> vote) {
-        if (isSurplus(vote.value().subject().round())) {
+        if (isSurplus(vote.value())) {
             return;
         }
         keyGuard.onVote(vote.value());
@@ -429,9 +429,24 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onUnaskedCertificate(PeerId from, Verified<Certificate> certificate) {
-        if (!isSurplus(certificate.value().round())) {
+        if (!isSurplus(certificate.value())) {
             onCertificate(from, certificate);
+        } else if (consensus.isNear(certificate.value().round())) {
+            consensus.state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         }
+    }
+
+    /** One finalization is always taken: the blocks that this replica lacks may have none of their own. */
+    private boolean isSurplus(Certificate certificate) {
+        return (certificate.kind() != VoteKind.FINALIZE || consensus.hasWaitingFinalization())
+                && isSurplus(certificate.round());
+    }
+
+    /** A vote of the own key is taken wherever this replica may still sign, so that it does not contradict it. */
+    private boolean isSurplus(Vote vote) {
+        Round round = vote.subject().round();
+        return isSurplus(round)
+                && !(consensus.isNear(round) && consensus.state().self().equals(Optional.of(vote.validator())));
     }
 
     private boolean isSurplus(Round round) {
@@ -460,8 +475,8 @@ public final class Replica implements Ingress.Knowledge {
             return;
         }
         finalization
-                .filter(certificate -> certificate.value().subject().block().equals(body.id())
-                        || !isSurplus(certificate.value().round()))
+                .filter(certificate ->
+                        certificate.value().subject().block().equals(body.id()) || !isSurplus(certificate.value()))
                 .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {

@@ -167,6 +167,24 @@ class LivenessTest {
         assertThat(one.round().view().number()).isBetween(1_000L, 1_200L);
     }
 
+    /** After a long time without finality, the blocks that it lacks have no finalization of their own. */
+    @Test
+    void aReplicaThatIsBehindAndKnowsManyViewsStillTakesOneFinalization() {
+        Solo one = new Solo(chain, 0).start();
+        for (int view = 1; view <= 1_100; view++) {
+            one.certify(nullifies(view), 1, 2, 3);
+        }
+        for (int peer = 1; peer <= 3; peer++) {
+            one.status(peer, round(1_201), 50, round(1_200));
+        }
+        one.fire(Timer.Tick.class).certify(nullifies(1_150), 1, 2, 3);
+        assertThat(one.round()).isEqualTo(round(1_101));
+
+        one.certify(finalizes(1_200, 1_199, chain.block(chain.root, 1, 5_000)), 1, 2, 3);
+
+        assertThat(one.round()).isEqualTo(round(1_201));
+    }
+
     @Test
     void anInternalFailureWhileExecutingAProposalMakesItInvalid() {
         solo.application = new Failing();

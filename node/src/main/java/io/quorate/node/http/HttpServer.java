@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 
 /** An HTTP/1.1 server: accepts connections up to a limit and serves each by an {@link HttpConnection}. Thread-safe. */
 public final class HttpServer implements AutoCloseable {
+    /** Maximum number of sockets that wait for a slot, or are being closed. */
+    private static final int WITHOUT_SLOT = 128;
+
     /** Not epoll: it closes the channel when a client half-closes after its request, before the response is sent. */
     private static final Transport TRANSPORT = Transport.NIO;
 
@@ -106,6 +109,7 @@ public final class HttpServer implements AutoCloseable {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
+                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)

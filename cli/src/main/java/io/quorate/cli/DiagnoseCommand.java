@@ -39,7 +39,7 @@ final class DiagnoseCommand implements Callable<Integer> {
             Thread.sleep(PAUSE_MILLIS);
             diagnosis = ask(client);
         }
-        if (diagnosis.isUnclearSince(first)) {
+        if (diagnosis.finalizes() && diagnosis.isUnclearSince(first)) {
             throw OperatorException.failure("no quorum is connected to this node, and too few blocks came in "
                     + MAX_PAUSES * PAUSE_MILLIS / 1_000 + " s to tell whether the chain goes on: ask again after three"
                     + " block intervals; quorate status names who is missing");

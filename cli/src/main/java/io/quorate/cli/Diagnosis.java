@@ -29,6 +29,9 @@ record Diagnosis(JsonNode health, JsonNode set) {
     /** Half of what validators tolerate (consensus.md, Blocks and execution). */
     private static final long WRONG_CLOCK_MILLIS = 1_000;
 
+    /** So long after the last block, peers from which nothing has come since then count as not connected. */
+    private static final long CUT_OFF_MILLIS = 15_000;
+
     /** Whether new blocks become final, and this node takes part as it should. */
     boolean finalizes() {
         return health.path("finalizing").asBoolean() && !signing().isFault();
@@ -39,7 +42,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
      * or this node may reach the validators through others. Further blocks decide it; one may have been on its way.
      */
     boolean isUnclearSince(Diagnosis first) {
-        return finalizes() && !hasQuorum() && height() < first.height() + 2;
+        // A node that is cut off sees the halt a moment before it sees that its peers are silent.
+        boolean mayBeCutOff = is(Progress.STALLED)
+                && hasQuorum()
+                && health.path("sinceFinalizedMillis").asLong() < CUT_OFF_MILLIS;
+        return mayBeCutOff || (finalizes() && !hasQuorum() && height() < first.height() + 2);
     }
 
     private boolean hasQuorum() {

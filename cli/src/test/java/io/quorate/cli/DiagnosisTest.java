@@ -243,4 +243,13 @@ class DiagnosisTest {
         health.put("finalizedHeight", 812).put("finalizing", false);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();
     }
+
+    @Test
+    void aHaltThatHasJustBegunMayBeThisNodesOwnPartition() {
+        health.put("finalizing", false).put("progress", "STALLED").put("sinceFinalizedMillis", 10_200);
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isTrue();
+
+        health.put("sinceFinalizedMillis", 15_000);
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
+    }
 }

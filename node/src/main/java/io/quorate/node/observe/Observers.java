@@ -24,22 +24,29 @@ import org.slf4j.event.Level;
 
 /**
  * Forwards events to several observers, in order. Events carry what hostile validators have signed. So an observer that
- * throws loses that event and nothing else: the node goes on. Used by the replica's thread only.
+ * only reports, and throws, loses that event and nothing else: the node goes on. Used by the replica's thread only.
  */
 public final class Observers implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    private final List<Observer> all;
+    private final List<Observer> reporting;
+    private final List<Observer> working;
 
     /** The kinds of observers that have failed. Only the first failure of each is an error in the log. */
     private final Set<String> failed = new HashSet<>();
 
-    public Observers(List<Observer> all) {
-        this.all = List.copyOf(all);
+    /**
+     * Forwards to the reporting observers first.
+     *
+     * @param working those without which the node would be wrong; what they throw stops it
+     */
+    public Observers(List<Observer> reporting, List<Observer> working) {
+        this.reporting = List.copyOf(reporting);
+        this.working = List.copyOf(working);
     }
 
     private void forEach(Consumer<Observer> event) {
-        for (Observer observer : all) {
+        for (Observer observer : reporting) {
             try {
                 event.accept(observer);
             } catch (RuntimeException e) {
@@ -49,6 +56,7 @@ public final class Observers implements Observer {
                         .log("{} missed an event, which is a bug: please report it. The node goes on", name);
             }
         }
+        working.forEach(event);
     }
 
     @Override

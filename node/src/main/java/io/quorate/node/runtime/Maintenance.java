@@ -77,7 +77,11 @@ final class Maintenance implements AutoCloseable {
             logFailure(takeSnapshot());
         }
         kept.ifPresent(this::removeSurplus);
-        if (store.canReclaimSpace()
+        // Each removal that is still to come would rewrite the indexes again.
+        boolean removing = !pruning.isDone()
+                || (!pruning.isCompletedExceptionally() && pruning.join().more());
+        if (!removing
+                && store.canReclaimSpace()
                 && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= PAUSE : reclaiming.isDone())) {
             sinceReclaiming = 0;
             reclaiming = enqueue(() -> {

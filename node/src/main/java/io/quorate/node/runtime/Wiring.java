@@ -226,17 +226,9 @@ final class Wiring {
                 () -> published.snapshot().finalizedRound(),
                 store.head().isPresent());
         TimerQueue timers = new TimerQueue(System::nanoTime);
-        Observer observer = new Observers(List.of(
-                certified,
-                instruments.observer(),
-                new LogObserver(names),
-                transactionIntake,
-                backlog,
-                finalityWaiters,
-                recent,
-                votingActivity,
-                leaderClocks,
-                new HaltObserver(halted)));
+        Observer observer = new Observers(
+                List.of(instruments.observer(), new LogObserver(names), recent, votingActivity, leaderClocks),
+                List.of(certified, transactionIntake, backlog, finalityWaiters, new HaltObserver(halted)));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, MEMPOOL)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
                 .haltingAt(config.voting().haltHeight());

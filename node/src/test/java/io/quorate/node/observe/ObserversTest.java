@@ -24,7 +24,7 @@ class ObserversTest {
 
     @Test
     void everyEventIsForwardedToAllObservers() throws ReflectiveOperationException {
-        Observers both = new Observers(List.of(named("first"), named("second")));
+        Observers both = new Observers(List.of(named("first")), List.of(named("second")));
         List<String> expected = new ArrayList<>();
 
         for (Method method : Observer.class.getMethods()) {
@@ -43,7 +43,7 @@ class ObserversTest {
                 throw new IndexOutOfBoundsException(99);
             }
         };
-        Observers both = new Observers(List.of(broken, named("second")));
+        Observers both = new Observers(List.of(broken, named("second")), List.of());
 
         try (LogCapture log = new LogCapture("quorate.node")) {
             both.halted(Height.ZERO);

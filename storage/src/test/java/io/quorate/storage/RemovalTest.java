@@ -129,8 +129,8 @@ class RemovalTest {
                 store.commit(chain.next());
             }
             long before = dataBytes(base);
-            try (var unused = store.snapshot()) {
-                store.pruneBlocks(new Height(blocks - 100), blocks);
+            try (var view = store.snapshot()) {
+                store.pruneBlocks(new Height(view.height().number() - 99), blocks);
                 store.reclaimSpace();
                 assertThat(store.canReclaimSpace()).isFalse();
             }

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.quorate.node.transport.AcceptLimit;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
 import java.io.IOException;

@@ -42,6 +42,9 @@ import org.slf4j.LoggerFactory;
 final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame> implements SocketPeer {
     private static final Logger LOG = LoggerFactory.getLogger(SocketConnection.class);
     private static final int MAX_UNANSWERED_PINGS = 3;
+    /** Pings and pongs between two checks. No call is charged for them, and each ping costs a write. */
+    private static final int MAX_CONTROL_FRAMES = 20;
+
     private static final int MAX_REASON_BYTES = 120;
 
     /** How many times per timeout the connection is checked for progress. */
@@ -74,6 +77,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private @Nullable ScheduledFuture<?> checks;
     private int inFlight;
     private int unansweredPings;
+    private int controlFrames;
 
     /** Received bytes that are not decoded to a frame yet. */
     private long unframed;
@@ -166,6 +170,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     }
 
     private void checkProgress() {
+        controlFrames = 0;
         ChannelOutboundBuffer leaving = channel.unsafe().outboundBuffer();
         long progress = leaving == null ? 0 : leaving.currentProgress();
         if (progress != partlyWritten) {
@@ -238,7 +243,11 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         if (closing.get()) {
             return;
         }
-        if (frame instanceof PingWebSocketFrame) {
+        boolean control = frame instanceof PingWebSocketFrame || frame instanceof PongWebSocketFrame;
+        if (control && ++controlFrames > MAX_CONTROL_FRAMES) {
+            discarding = true;
+            close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "too many pings or pongs: send one a second at most");
+        } else if (frame instanceof PingWebSocketFrame) {
             pong(frame);
         } else if (frame instanceof CloseWebSocketFrame close) {
             int status = close.statusCode() < 0 ? WebSocketCloseStatus.NORMAL_CLOSURE.code() : close.statusCode();

@@ -35,6 +35,7 @@ import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeCertificate;
 import io.quorate.node.p2p.identity.Tls;
+import io.quorate.node.transport.AcceptLimit;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
@@ -69,6 +70,9 @@ final class Connector implements AutoCloseable {
     private static final int RENEWAL_MS = 2_000;
 
     private static final int STOP_MS = 1_000;
+
+    /** Accepted sockets that may wait for their thread, which gives them a slot for the handshake. */
+    private static final int WITHOUT_SLOT = 64;
 
     private final Environment environment;
     private final Tls tls;
@@ -231,9 +235,11 @@ final class Connector implements AutoCloseable {
     }
 
     private Channel listen(InetSocketAddress address) throws IOException {
+        AcceptLimit withoutSlot = new AcceptLimit(WITHOUT_SLOT);
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())
+                .handler(withoutSlot)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -243,6 +249,7 @@ final class Connector implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         accept(channel);
+                        withoutSlot.release(channel);
                     }
                 })
                 .bind(address)

@@ -127,9 +127,8 @@ class SocketConnectionTest {
     void theLimitsHoldForClientsThatNeverReadTheHandshake() {
         List<Peer> peers = List.of(new Peer(false, false), new Peer(false, false), new Peer(false, false));
         for (Peer peer : peers.subList(0, 2)) {
-            for (int i = 0; i < 190; i++) {
-                peer.channel.writeInbound(new PingWebSocketFrame());
-            }
+            peer.channel.writeInbound(new PingWebSocketFrame());
+            peer.connection.send(new byte[95_000]);
         }
         assertThat(peers)
                 .as("all queues together are too long")
@@ -138,6 +137,21 @@ class SocketConnectionTest {
 
         peers.forEach(peer -> peer.pass(Duration.ofMinutes(1)));
         assertThat(peers).noneMatch(Peer::isOpen);
+    }
+
+    @Test
+    void aClientMayPingOftenButNotWithoutEnd() {
+        Peer peer = new Peer(true);
+        for (int i = 0; i < 60; i++) {
+            peer.channel.writeInbound(new PingWebSocketFrame(), new PingWebSocketFrame());
+            peer.pass(Duration.ofSeconds(1));
+        }
+        assertThat(peer.closedWith).isEmpty();
+
+        for (int i = 0; i < 30 && peer.isOpen(); i++) {
+            peer.channel.writeInbound(new PingWebSocketFrame());
+        }
+        assertThat(peer.closedWith).containsExactly(1008);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.quorate.node.http;
+package io.quorate.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,5 +19,21 @@ class AcceptLimitTest {
 
         assertThat(second.isOpen()).isFalse();
         assertThat(server.inboundMessages()).containsExactly(first, third);
+    }
+
+    @Test
+    void aReleasedSocketMakesRoomOnce() {
+        AcceptLimit limit = new AcceptLimit(1);
+        EmbeddedChannel server = new EmbeddedChannel(limit);
+        EmbeddedChannel first = new EmbeddedChannel();
+        EmbeddedChannel second = new EmbeddedChannel();
+
+        server.writeInbound(first);
+        limit.release(first);
+        server.writeInbound(second);
+        var unused = first.close();
+        server.writeInbound(new EmbeddedChannel());
+
+        assertThat(server.inboundMessages()).containsExactly(first, second);
     }
 }

@@ -1,0 +1,40 @@
+package io.quorate.node.transport;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Limits open sockets on the thread that accepts them. A connection gets its slot on another thread. If that one is kept
+ * busy, sockets would pile up until the database has no file descriptor left. Thread-safe.
+ */
+@ChannelHandler.Sharable
+public final class AcceptLimit extends ChannelInboundHandlerAdapter {
+    private final int limit;
+    private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+
+    /** Creates the handler of a listening channel, which closes the sockets that are over the limit. */
+    public AcceptLimit(int limit) {
+        this.limit = limit;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel child = (Channel) accepted;
+        if (open.size() >= limit) {
+            child.unsafe().closeForcibly(); // it has no thread yet
+            return;
+        }
+        open.add(child);
+        var unused = child.closeFuture().addListener(closed -> release(child));
+        context.fireChannelRead(child);
+    }
+
+    /** Stops counting a socket, because another limit counts it from now on. */
+    public void release(Channel child) {
+        open.remove(child);
+    }
+}

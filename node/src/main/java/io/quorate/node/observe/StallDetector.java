@@ -89,9 +89,9 @@ public final class StallDetector {
         return progress == Progress.FINALIZING;
     }
 
-    /** Checks at once if the last check found a problem at a lower height, so that no answer contradicts its own height. */
+    /** Checks at once if the last check found a problem, so that no reason contradicts the height or the peers beside it. */
     public synchronized void refresh(ReplicaSnapshot snapshot, Supplier<List<PeerSummary>> peers) {
-        if (reason.isPresent() && snapshot.head().height().number() > height) {
+        if (reason.isPresent()) {
             check(snapshot, peers.get());
         }
     }

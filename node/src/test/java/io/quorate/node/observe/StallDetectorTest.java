@@ -337,4 +337,13 @@ class StallDetectorTest {
         detector.refresh(at(8, VOTES, Optional.empty()), List::of);
         assertThat(detector.reason()).isEmpty();
     }
+
+    @Test
+    void aValidatorIsNoLongerCalledAbsentAsSoonAsSomebodyAsksAfterItsReturn() {
+        assertThat(reasonAmong(7)).endsWith("not connected: bob, charlie, dave");
+
+        detector.refresh(at(7, VOTES, Optional.empty()), () -> List.of(peerAt(7, Optional.of("bob"))));
+
+        assertThat(detector.reason().orElseThrow()).endsWith("not connected: charlie, dave");
+    }
 }

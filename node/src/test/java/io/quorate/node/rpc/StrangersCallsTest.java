@@ -52,6 +52,30 @@ class StrangersCallsTest {
     }
 
     @Test
+    void aSubmittedTransactionIsAwaitedBeforeTheThreadThatAnswersAllBatchesGetsToIt() {
+        try (RpcHarness rpc = new RpcHarness(directory);
+                Workers workers = new Workers(1, 1)) {
+            Transaction pending = transaction(rpc, 0);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100);
+            CompletableFuture<Boolean> busy = new CompletableFuture<>();
+            workers.finish(busy::join);
+
+            CompletableFuture<Optional<byte[]>> answer = calls.answer(
+                    submit(pending, 30_000).getBytes(StandardCharsets.UTF_8),
+                    Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+
+            int waiting = rpc.node.waiting();
+            rpc.node.seal(List.of(pending), List.of(new Receipt.Ok(pending.id(), List.of())));
+            busy.complete(true);
+            assertThat(waiting)
+                    .as("else that thread would read the block for each call")
+                    .isOne();
+            assertThat(new String(answer.join().orElseThrow(), StandardCharsets.UTF_8))
+                    .contains("\"height\"");
+        }
+    }
+
+    @Test
     void callersWithoutATokenAddToTheChainNoFasterThanStrangers() {
         RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {

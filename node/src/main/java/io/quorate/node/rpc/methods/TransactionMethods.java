@@ -130,20 +130,18 @@ final class TransactionMethods {
         }
         gate.check(signed);
         TransactionId id = signed.id();
+        Origin from = call.caller().from();
+        Duration wait = Duration.ofMillis(waitMillis);
         if (waitMillis > 0 && node.blocks().locate(id).isPresent()) {
             // The block is read on this thread, whose time the caller is charged for.
-            return finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis));
+            return submitter.await(from, id, wait).thenApply(ending -> submitted(id, ending));
         }
-        Origin from = call.caller().from();
         if (pace.isPresent() && call.caller().distrust().isPresent()) {
             admitStranger(pace.get(), from, signed);
         }
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
-        return batch.submit(signed)
-                .thenCompose(refusal -> refusal.isPresent()
-                        ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refusal.get(), id)))
-                        : finalOrPending(call.caller().from(), id, Duration.ofMillis(waitMillis)));
+        return submitter.relay(from, signed, batch, wait).thenApply(ending -> submitted(id, ending));
     }
 
     private void admitStranger(SubmissionPace strangers, Origin from, Transaction transaction) throws RpcException {
@@ -168,17 +166,16 @@ final class TransactionMethods {
         }
     }
 
-    /** Waits for an accepted transaction. If it is not final in time, it is reported as pending, not as an error. */
-    private CompletableFuture<RpcAnswer<Submitted>> finalOrPending(Origin from, TransactionId id, Duration wait) {
-        CompletableFuture<Optional<Located>> found = wait.isZero()
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : submitter
-                        .await(from, id, wait)
-                        .thenApply(ending -> ending instanceof TransactionSubmitter.Ending.Final done
-                                ? Optional.of(Located.of(id, done.transaction()))
-                                : Optional.empty());
-        return found.thenApply(place -> new RpcAnswer.Result<>(
-                Submitted.of(id, place), Map.of("txId", id.toString(), "final", place.isPresent())));
+    /** An accepted transaction that is not final in time is reported as pending, not as an error. */
+    private static RpcAnswer<Submitted> submitted(TransactionId id, TransactionSubmitter.Ending ending) {
+        if (ending instanceof TransactionSubmitter.Ending.Refused refused) {
+            return new RpcAnswer.Failure<>(refused(refused.refusal(), id));
+        }
+        Optional<Located> place = ending instanceof TransactionSubmitter.Ending.Final done
+                ? Optional.of(Located.of(id, done.transaction()))
+                : Optional.empty();
+        return new RpcAnswer.Result<>(
+                Submitted.of(id, place), Map.of("txId", id.toString(), "final", place.isPresent()));
     }
 
     @RpcFunction(value = "tx.wait", errors = ErrorCode.NOT_FINAL_IN_TIME)

@@ -112,7 +112,27 @@ final class TransactionSubmitter {
 
     /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
     CompletableFuture<Ending> await(Origin from, TransactionId id, Duration timeout) {
+        return await(from, id, timeout, new CompletableFuture<>());
+    }
+
+    /**
+     * Adds a client's transaction to a batch, and waits for it. The wait begins first, on the caller's thread. So a
+     * transaction that is final soon brings its block along, and the one thread that answers all batches reads nothing.
+     */
+    CompletableFuture<Ending> relay(Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Ending> ending = new CompletableFuture<>();
+        CompletableFuture<Ending> waited = timeout.isZero()
+                ? CompletableFuture.completedFuture(new Ending.TimeUp())
+                : await(from, transaction.id(), timeout, ending);
+        return batch.submit(transaction)
+                .thenCompose(refusal -> refusal.map(
+                                why -> CompletableFuture.<Ending>completedFuture(new Ending.Refused(why)))
+                        .orElse(waited))
+                .whenComplete((outcome, fault) -> ending.complete(new Ending.TimeUp()));
+    }
+
+    private CompletableFuture<Ending> await(
+            Origin from, TransactionId id, Duration timeout, CompletableFuture<Ending> ending) {
         Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> ending.complete(new Ending.Overloaded()));
         if (slot.isEmpty()) {
             return CompletableFuture.completedFuture(new Ending.Overloaded());

@@ -397,6 +397,9 @@ class RocksBlockStoreTest {
             assertThat(store.header(height)).as(why).contains(commit.block().header());
             assertThat(store.block(id)).as(why).contains(commit.block());
             assertThat(store.finalization(height)).as(why).isEqualTo(commit.finalization());
+            assertThat(store.finalizationFrom(height))
+                    .as(why)
+                    .isEqualTo(commit.finalization().or(() -> store.finalizationFrom(height.next())));
             assertThat(store.receipts(height).orElseThrow())
                     .as(why)
                     .usingRecursiveComparison()

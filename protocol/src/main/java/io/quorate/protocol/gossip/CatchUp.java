@@ -384,7 +384,8 @@ public final class CatchUp {
             if (block.isEmpty() || certificates >= CERTIFICATES_BYTES) {
                 break;
             }
-            Optional<Certificate> finalization = store.finalization(height);
+            // The first block needs a proof, however many blocks from it on have no finalization of their own.
+            Optional<Certificate> finalization = i == 0 ? store.finalizationFrom(height) : store.finalization(height);
             network.send(peer, new Message.BlockResponse(block.get(), finalization));
             bytes += block.get().header().bodySize();
             cost += BLOCK_COST_BYTES;

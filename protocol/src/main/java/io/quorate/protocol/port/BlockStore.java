@@ -15,6 +15,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Stores finalized blocks, their certificates and receipts, and the current state.
@@ -56,6 +57,15 @@ public interface BlockStore {
 
     /** The finalization of the block at a height. Empty if the block is final only through a descendant. */
     Optional<Certificate> finalization(Height height);
+
+    /** The finalization of the lowest block from a height on that has one; a store may implement this by an index. */
+    default Optional<Certificate> finalizationFrom(Height height) {
+        long top = head().map(head -> head.block().height().number()).orElse(0L);
+        return LongStream.rangeClosed(height.number(), top)
+                .mapToObj(number -> finalization(new Height(number)))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
 
     /**
      * The stored certificates of all kinds, within the {@linkplain io.quorate.protocol.types.Evidence#WINDOW evidence

@@ -474,9 +474,12 @@ public final class Replica implements Ingress.Knowledge {
         if (!byHeight && !fetcher.expects(body.id())) {
             return;
         }
+        // The next block may be final only through a far descendant, whose finalization comes with it.
+        boolean next = byHeight && body.height().equals(head().height().next());
         finalization
-                .filter(certificate ->
-                        certificate.value().subject().block().equals(body.id()) || !isSurplus(certificate.value()))
+                .filter(certificate -> next
+                        || certificate.value().subject().block().equals(body.id())
+                        || !isSurplus(certificate.value()))
                 .ifPresent(certificate -> onCertificate(from, certificate));
         boolean named = fetcher.expects(body.id());
         if (named) {

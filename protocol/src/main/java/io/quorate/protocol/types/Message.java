@@ -85,6 +85,9 @@ public sealed interface Message {
         }
     }
 
-    /** A requested block, with its finalization if the sender holds one. */
+    /**
+     * A requested block, with its finalization if the sender holds one. If the first block of a range has none, it comes
+     * with that of its nearest descendant.
+     */
     record BlockResponse(Block block, Optional<Certificate> finalization) implements Message {}
 }

@@ -21,10 +21,13 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rules that keep a replica making progress, and that limit what peers can demand of it. */
 class LivenessTest {
@@ -183,6 +186,42 @@ class LivenessTest {
         one.certify(finalizes(1_200, 1_199, chain.block(chain.root, 1, 5_000)), 1, 2, 3);
 
         assertThat(one.round()).isEqualTo(round(1_201));
+    }
+
+    /** Peers of later epochs offer no other finalization than those that come with blocks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaCatchesUpOnMoreBlocksWithoutAFinalizationThanItLetsWait(boolean knowsAFarFinalization) {
+        Solo ahead = new Solo(chain, 1).start();
+        List<Block> blocks = new ArrayList<>(List.of(chain.root));
+        for (int view = 1; view <= 300; view++) {
+            blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
+        }
+        ahead.certify(finalizes(300, 299, blocks.get(300)), 0, 2, 3);
+        for (int height = 300; height > 0; height--) {
+            ahead.from(2, new Message.BlockResponse(blocks.get(height), Optional.empty()));
+        }
+        while (ahead.armed.stream().anyMatch(Timer.Continue.class::isInstance)) {
+            ahead.fire(Timer.Continue.class);
+        }
+        Solo behind = new Solo(chain, 0).start().status(1, round(301), 300, round(300));
+        if (knowsAFarFinalization) {
+            behind.certify(finalizes(2_000, 1_999, chain.block(blocks.get(300), 2_000, 1_000)), 1, 2, 3);
+        }
+
+        for (int tick = 0; tick < 600; tick++) {
+            behind.fire(Timer.Tick.class).fire(Timer.Fetch.class).fire(Timer.Continue.class);
+            ahead.fire(Timer.Tick.class).sent.clear();
+            List<Message> asked = behind.sent.stream().map(Solo.Sent::message).toList();
+            behind.sent.clear();
+            asked.stream()
+                    .filter(message ->
+                            message instanceof Message.RangeRequest || message instanceof Message.BlockRequest)
+                    .forEach(message -> ahead.from(0, message));
+            ahead.sent(Message.BlockResponse.class).forEach(response -> behind.from(1, response));
+        }
+
+        assertThat(behind.store.head().orElseThrow().block()).isEqualTo(blocks.get(300));
     }
 
     @Test

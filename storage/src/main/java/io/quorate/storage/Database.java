@@ -446,10 +446,12 @@ final class Database implements AutoCloseable {
 
     /**
      * Rewrites the table files that hold keys of a range, which frees the space of deleted entries. Takes long if the
-     * files are large. Returns early when the database is closed.
+     * files are large.
+     *
+     * @return false if it ended early, because the database is being closed
      */
-    void compact(Column column, byte[] from, byte[] to) {
-        whileOpen("write to", () -> {
+    boolean compact(Column column, byte[] from, byte[] to) {
+        return whileOpen("write to", () -> {
             try {
                 rocks.compactRange(handle(column), from, to, compaction);
             } catch (RocksDBException e) {
@@ -457,7 +459,7 @@ final class Database implements AutoCloseable {
                     throw e;
                 }
             }
-            return true;
+            return !compaction.canceled();
         });
     }
 

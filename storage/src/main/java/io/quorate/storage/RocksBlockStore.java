@@ -209,6 +209,13 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
+    public Optional<Certificate> finalizationFrom(Height height) {
+        return database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
+                .map(bytes -> decode(Column.CERTIFICATES, bytes, StoredForms::certificate))
+                .findFirst();
+    }
+
+    @Override
     public List<Certificate> certificates(Round from, int limit) {
         return database.from(Column.ARCHIVE, Records.key(from), limit).stream()
                 .map(bytes -> decode(Column.ARCHIVE, bytes, StoredForms::certificate))
@@ -409,11 +416,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private void reclaim(Height end) {
         recent.checkpoint();
         database.flush();
+        boolean whole = true;
         for (Column column : BY_HEIGHT) {
-            database.compact(column, Records.key(reclaimed), Records.key(end));
+            whole &= database.compact(column, Records.key(reclaimed), Records.key(end));
         }
         for (Column column : List.of(Column.IDS, Column.TRANSACTIONS, Column.RECENT)) {
-            database.compact(column, new byte[0], LAST_HASH);
+            whole &= database.compact(column, new byte[0], LAST_HASH);
+        }
+        if (!whole) {
+            return; // the next start does it again
         }
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.META, RECLAIMED, Records.key(end));

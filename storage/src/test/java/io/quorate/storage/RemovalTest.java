@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,7 +140,13 @@ class RemovalTest {
             }
             try (RocksBlockStore later = restart ? open(base) : store) {
                 assertThat(later.canReclaimSpace()).isTrue();
-                later.reclaimSpace();
+                // A running node always holds a newer view: the snapshot that it serves.
+                CompletableFuture<StateView> served = new CompletableFuture<>();
+                later.snapshotOnDisk(served::complete);
+                try (StateView newer = served.join()) {
+                    later.reclaimSpace();
+                    assertThat(newer.height().number()).isGreaterThanOrEqualTo(blocks - 1);
+                }
 
                 assertThat(dataBytes(base)).isLessThan(before / 3);
                 assertThat(later.canReclaimSpace()).isFalse();

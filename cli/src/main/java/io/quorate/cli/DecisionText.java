@@ -136,7 +136,9 @@ final class DecisionText {
             return "secret; commits until " + time(rules, "commitDeadlineMillis") + ", reveals until "
                     + time(rules, "revealDeadlineMillis");
         }
-        return rules.hasNonNull("deadlineMillis") ? "not secret; deadline " + time(rules, "deadlineMillis") : "open";
+        return rules.hasNonNull("deadlineMillis")
+                ? "not secret; deadline " + time(rules, "deadlineMillis")
+                : "not secret";
     }
 
     private static String time(JsonNode rules, String name) {

@@ -255,17 +255,18 @@ public final class PeerBook {
     }
 
     private void assignValidators() {
-        Set<PeerId> changed = new LinkedHashSet<>(validators.values());
+        Set<PeerId> former = new LinkedHashSet<>(validators.values());
         validators.clear();
         entries.forEach((peer, entry) -> entry.validatorKey()
                 .filter(validatorKeys::contains)
                 .ifPresent(key -> validators.merge(key, peer, this::newer)));
-        changed.addAll(validators.values());
         validatorHosts = validators.values().stream()
                 .flatMap(peer -> entry(peer).record.addresses().stream())
                 .flatMap(address -> address.ipAddress().stream())
                 .collect(Collectors.toUnmodifiableSet());
-        changed.forEach(this::updateSources);
+        // The new ones first: a former one needs a place, and must not take that of a new one.
+        validators.values().forEach(this::updateSources);
+        former.forEach(this::updateSources);
     }
 
     /** The peer with the newer record, of two that one validator vouches for: the validator may have a new node key. */

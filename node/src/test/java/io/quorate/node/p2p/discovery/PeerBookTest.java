@@ -156,6 +156,23 @@ class PeerBookTest {
         assertThat(book.size()).isLessThanOrEqualTo(PeerBook.MAX_HEARD);
     }
 
+    @Test
+    void aValidatorThatLeavesAFullBookDoesNotEvictOneThatJoins() {
+        Signer joiner =
+                SignatureSchemes.ed25519().signer(Sha256.hash(new byte[1]).toBytes());
+        PeerRecord joins = record(2, 1, Multiaddr.parse("/ip4/192.0.2.2/tcp/30333"), Optional.of(joiner));
+        book.validators(Set.of(VALIDATOR.publicKey()));
+        book.learn(validatorRecord(1, 1, "192.0.2.1"), HERE);
+        book.learn(joins, THERE);
+        for (int i = 1; i < PeerBook.MAX_HEARD; i++) {
+            book.learn(record(10 + i, 1, inventedHost(i)), i < 60 ? THERE : range("12." + i % 100 + ".0.1"));
+        }
+
+        book.validators(Set.of(joiner.publicKey()));
+
+        assertThat(book.validators()).containsExactly(joins.peer());
+    }
+
     /** Checks the limits and the indexes after random operations. */
     @Test
     void limitsAndIndexesHoldAfterRandomOperations() {

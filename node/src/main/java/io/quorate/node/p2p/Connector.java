@@ -71,7 +71,7 @@ final class Connector implements AutoCloseable {
 
     private static final int STOP_MS = 1_000;
 
-    /** Accepted sockets that may wait for their thread, which gives them a slot for the handshake. */
+    /** Accepted sockets of strangers, and as many of validators, that may wait for their thread and its slots. */
     private static final int WITHOUT_SLOT = 64;
 
     private final Environment environment;
@@ -235,7 +235,10 @@ final class Connector implements AutoCloseable {
     }
 
     private Channel listen(InetSocketAddress address) throws IOException {
-        AcceptLimit withoutSlot = new AcceptLimit(WITHOUT_SLOT);
+        AcceptLimit withoutSlot = new AcceptLimit(
+                WITHOUT_SLOT,
+                child -> child.remoteAddress() instanceof InetSocketAddress remote
+                        && book.isOfValidator(remote.getAddress()));
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())

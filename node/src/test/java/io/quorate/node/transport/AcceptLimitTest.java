@@ -36,4 +36,15 @@ class AcceptLimitTest {
 
         assertThat(server.inboundMessages()).containsExactly(first, second);
     }
+
+    @Test
+    void strangersDoNotTakeThePlacesOfKnownSockets() {
+        EmbeddedChannel stranger = new EmbeddedChannel();
+        EmbeddedChannel known = new EmbeddedChannel();
+        EmbeddedChannel server = new EmbeddedChannel(new AcceptLimit(1, known::equals));
+
+        server.writeInbound(stranger, new EmbeddedChannel(), known);
+
+        assertThat(server.inboundMessages()).containsExactly(stranger, known);
+    }
 }

@@ -385,7 +385,9 @@ public final class CatchUp {
                 break;
             }
             // The first block needs a proof, however many blocks from it on have no finalization of their own.
-            Optional<Certificate> finalization = i == 0 ? store.finalizationFrom(height) : store.finalization(height);
+            Optional<Certificate> finalization = i == 0 && !store.oldest().isAfter(height)
+                    ? store.finalizationFrom(height)
+                    : store.finalization(height);
             network.send(peer, new Message.BlockResponse(block.get(), finalization));
             bytes += block.get().header().bodySize();
             cost += BLOCK_COST_BYTES;

@@ -9,7 +9,7 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,11 @@ import java.util.TreeSet;
  * is accepted in a tick, and one more if it is of a later process.
  */
 public final class HistoryRelay {
-    /** Maximum number of peers to which responses are sent back. More than one, since a peer may be malicious. */
-    private static final int ROUTES = 4;
+    /**
+     * Maximum number of peers to which responses are sent back. It is more than a node has slots for strangers, who could
+     * else bring each request first and keep the responses.
+     */
+    private static final int ROUTES = 128;
 
     /**
      * After 10 s, a request that seems older than the last one is accepted: its validator's clock may have been set
@@ -40,35 +43,14 @@ public final class HistoryRelay {
 
     private static final class PendingRequest {
         private final HistoryQuery query;
-        private final List<PeerId> routes = new ArrayList<>();
-        private final List<PeerId> previousRoutes;
+        private final Set<PeerId> routes = new TreeSet<>();
         private final Set<PublicKey> answered = new TreeSet<>();
         private int ticks;
         /** Whether it replaced a request of the same tick. */
         private boolean second;
 
-        PendingRequest(HistoryQuery query, List<PeerId> previousRoutes) {
+        PendingRequest(HistoryQuery query) {
             this.query = query;
-            this.previousRoutes = previousRoutes;
-        }
-
-        /**
-         * Adds a route, if there is room. A new peer replaces a route that the previous request used too, since all of
-         * those may belong to one attacker.
-         */
-        boolean addRoute(PeerId peer) {
-            if (routes.contains(peer)) {
-                return false;
-            }
-            if (routes.size() == ROUTES) {
-                Optional<PeerId> old =
-                        routes.stream().filter(previousRoutes::contains).findFirst();
-                if (old.isEmpty() || previousRoutes.contains(peer)) {
-                    return false;
-                }
-                routes.remove(old.get());
-            }
-            return routes.add(peer);
         }
     }
 
@@ -86,14 +68,16 @@ public final class HistoryRelay {
             return false;
         }
         PendingRequest known = requests.get(query.validator());
-        if (known != null && known.query.equals(query)) {
-            return known.addRoute(from);
-        }
         boolean byAuthor = peers.validator(from, set).equals(author);
+        if (known != null && known.query.equals(query)) {
+            boolean needsRoute = known.routes.size() < ROUTES
+                    && peers.allOf(author.get(), set).isEmpty();
+            return (byAuthor || needsRoute) && known.routes.add(from);
+        }
         if (known != null && !isNewRequest(known, query, byAuthor)) {
             return false;
         }
-        PendingRequest fresh = new PendingRequest(query, known == null ? List.of() : known.routes);
+        PendingRequest fresh = new PendingRequest(query);
         fresh.second = known != null && known.ticks == 0;
         fresh.routes.add(from);
         requests.put(query.validator(), fresh);
@@ -121,20 +105,22 @@ public final class HistoryRelay {
         HistoryAnswer answer = response.answer();
         PendingRequest known = requests.get(answer.query().validator());
         if (known != null && known.query.equals(answer.query()) && known.answered.add(answer.giver())) {
-            respond(response, set, Optional.of(from));
+            towardsAuthor(response, set, known.routes).stream()
+                    .filter(peer -> !peer.equals(from))
+                    .forEach(peer -> network.send(peer, response));
         }
     }
 
-    /** Sends a response to the validator that asked, or else to the peers that the request came from. */
-    public void respond(Message.HistoryResponse response, ValidatorSet set, Optional<PeerId> from) {
-        PublicKey author = response.answer().query().validator();
-        Set<PeerId> to = new TreeSet<>(
-                set.indexOf(author).map(index -> peers.allOf(index, set)).orElse(List.of()));
-        if (to.isEmpty()) {
-            Optional.ofNullable(requests.get(author)).ifPresent(known -> to.addAll(known.routes));
-        }
-        from.ifPresent(to::remove);
-        to.forEach(peer -> network.send(peer, response));
+    /** Sends this replica's own response to the validator that asked, or else to the peer that brought the request. */
+    public void respond(Message.HistoryResponse response, ValidatorSet set, PeerId route) {
+        towardsAuthor(response, set, Set.of(route)).forEach(peer -> network.send(peer, response));
+    }
+
+    private Collection<PeerId> towardsAuthor(Message.HistoryResponse response, ValidatorSet set, Set<PeerId> routes) {
+        List<PeerId> direct = set.indexOf(response.answer().query().validator())
+                .map(index -> peers.allOf(index, set))
+                .orElse(List.of());
+        return direct.isEmpty() ? routes : direct;
     }
 
     /** Called each tick; drops the requests of former validators. */

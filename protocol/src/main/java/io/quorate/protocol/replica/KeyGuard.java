@@ -181,9 +181,7 @@ final class KeyGuard {
             HistoryAnswer answer = new HistoryAnswer(
                     query, own.publicKey(), consensus.state().finalized(), votes.size() < ANSWERED_VOTES, votes);
             histories.respond(
-                    new Message.HistoryResponse(answer, own.sign(SigningBytes.of(chain, answer))),
-                    set(),
-                    Optional.empty());
+                    new Message.HistoryResponse(answer, own.sign(SigningBytes.of(chain, answer))), set(), from);
         });
     }
 

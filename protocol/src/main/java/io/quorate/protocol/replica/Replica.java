@@ -477,7 +477,7 @@ public final class Replica implements Ingress.Knowledge {
         // The next block may be final only through a far descendant, whose finalization comes with it.
         boolean next = byHeight && body.height().equals(head().height().next());
         finalization
-                .filter(certificate -> next
+                .filter(certificate -> (next && certificate.value().kind() == VoteKind.FINALIZE)
                         || certificate.value().subject().block().equals(body.id())
                         || !isSurplus(certificate.value()))
                 .ifPresent(certificate -> onCertificate(from, certificate));

@@ -28,6 +28,16 @@ class HistoryRelayTest {
         assertThat(takes("validator", 2_000)).isTrue();
     }
 
+    @Test
+    void strangersThatBringARequestFirstDoNotKeepTheAnswerFromAnHonestRelay() {
+        for (int stranger = 0; stranger < 50; stranger++) {
+            takes("stranger " + stranger, 1_000);
+        }
+
+        assertThat(takes("relay", 1_000)).isTrue();
+        assertThat(takes("relay", 1_000)).as("each peer is answered once").isFalse();
+    }
+
     private boolean takes(String from, long started) {
         HistoryQuery query = new HistoryQuery(KEY, new BlockTime(started), 0, Round.GENESIS);
         return relay.onRequest(

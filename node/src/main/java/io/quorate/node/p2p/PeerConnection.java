@@ -152,6 +152,24 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return hello.validator().map(Hello.ValidatorProof::key);
     }
 
+    private Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - heardNanos);
+    }
+
+    /** Whether the peer's process still runs, as far as its frames show: at least a keep-alive would have come. */
+    boolean isAlive() {
+        Duration keepAlive = environment.config().times().keepAlive();
+        return !closing && channel.isActive() && silence().compareTo(keepAlive.plusSeconds(1)) < 0;
+    }
+
+    /** What a process is told that has the same node key as the one at this connection. */
+    Refusal refusalOfTwin() {
+        return new Refusal(
+                Refusal.Cause.OTHER,
+                "another process with the same node key is connected, at " + address
+                        + ": if both run, stop the copy, and give it an empty base path and keys of its own");
+    }
+
     PeerInfo info() {
         return new PeerInfo(
                 id,
@@ -161,7 +179,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 hello.software(),
                 hello.name(),
                 validatorKey(),
-                Duration.ofNanos(System.nanoTime() - heardNanos),
+                silence(),
                 bytesIn.get(),
                 bytesOut.get(),
                 queue.bytes(),
@@ -221,10 +239,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             // After a restart of the peer nobody reads this connection. Whoever does read it has a twin.
             Refusal duplicate = other.hello().instance() == hello().instance()
                     ? new Refusal(Refusal.Cause.DUPLICATE, "another connection is kept")
-                    : new Refusal(
-                            Refusal.Cause.OTHER,
-                            "a second node uses this node's key: stop the copy, and give it an empty base path and keys"
-                                    + " of its own; the other is at " + other.address);
+                    : other.refusalOfTwin();
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
             if (retiring) {
                 channel.close();

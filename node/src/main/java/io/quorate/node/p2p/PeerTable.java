@@ -121,6 +121,14 @@ final class PeerTable {
      * @param remote the connection's remote address
      */
     Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
+        return lackOfSlot(peer, inbound, hello, remote)
+                .or(() -> find(peer)
+                        .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())
+                        .map(PeerConnection::refusalOfTwin));
+    }
+
+    private Optional<Refusal> lackOfSlot(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
         PeerConnection existing = open.get(peer);
         if (existing != null && !isPreferred(peer, inbound, hello, existing)) {
             return Optional.of(new Refusal(Refusal.Cause.DUPLICATE, "already connected"));

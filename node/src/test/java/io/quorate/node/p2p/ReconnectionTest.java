@@ -177,16 +177,19 @@ class ReconnectionTest {
     }
 
     @Test
-    void aNodeIsToldThatACopyOfItHasConnected() throws IOException {
-        try (TestPeer alice = TestPeer.start(1);
-                TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
+    void aCopyOfANodeIsRefusedUntilTheOriginalHasStopped() throws IOException {
+        try (TestPeer alice = TestPeer.start(1)) {
+            TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())));
             alice.awaitConnected(bob);
-            try (TestPeer copy = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
-                for (TestPeer twin : List.of(bob, copy)) {
-                    twin.await(
-                            Event.Refused.class,
-                            event -> event.reason().contains("a second node uses this node's key"));
-                }
+            try (bob;
+                    TestPeer copy = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
+                copy.await(Event.Refused.class, event -> event.reason().contains("the same node key is connected"));
+                assertThat(copy.network().peers()).isEmpty();
+                assertThat(bob.network().peer(alice.id())).isPresent();
+
+                bob.network().close();
+
+                copy.awaitConnected(alice);
             }
         }
     }

@@ -75,7 +75,7 @@ run(async () => {
 
   // It says what is wrong, and who is missing.
   await ask('stop all others');
-  await untilSays(page, '#verdict', 'No block can become final: too little voting power is connected');
+  await untilSays(page, '#verdict', 'No block can become final here: too little voting power is connected');
   await untilSays(page, '#why', 'bob, charlie');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
   assert.deepEqual(complaints, []);

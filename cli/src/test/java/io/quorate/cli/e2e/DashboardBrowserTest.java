@@ -78,6 +78,11 @@ class DashboardBrowserTest {
     }
 
     @Test
+    void theHeadlineTellsConnectedVotingAndSigningApart(@TempDir Path directory) throws Exception {
+        BrowserScript.runWithoutBrowser(directory, "verdict.test.mjs", List.of("verdict.js", "format.js"));
+    }
+
+    @Test
     void theDashboardAsksForTheTokenAndKeepsItInItsTab(@TempDir Path directory) throws Exception {
         Path token = directory.resolve("token");
         try (DevNode node = DevNode.start(directory, "--rpc-token-file", token.toString())) {

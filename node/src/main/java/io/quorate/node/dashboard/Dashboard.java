@@ -29,17 +29,18 @@ public final class Dashboard {
 
     private record File(String name, String contentType) {}
 
-    private static final Map<String, File> FILES = Map.of(
-            "/", new File("index.html", HTML),
-            "/dashboard/dashboard.css", new File("dashboard.css", "text/css; charset=utf-8"),
-            "/dashboard/icon.svg", new File("icon.svg", "image/svg+xml"),
-            "/dashboard/main.js", new File("main.js", SCRIPT),
-            "/dashboard/connection.js", new File("connection.js", SCRIPT),
-            "/dashboard/history.js", new File("history.js", SCRIPT),
-            "/dashboard/charts.js", new File("charts.js", SCRIPT),
-            "/dashboard/tables.js", new File("tables.js", SCRIPT),
-            "/dashboard/dom.js", new File("dom.js", SCRIPT),
-            "/dashboard/format.js", new File("format.js", SCRIPT));
+    private static final Map<String, File> FILES = Map.ofEntries(
+            Map.entry("/", new File("index.html", HTML)),
+            Map.entry("/dashboard/dashboard.css", new File("dashboard.css", "text/css; charset=utf-8")),
+            Map.entry("/dashboard/icon.svg", new File("icon.svg", "image/svg+xml")),
+            Map.entry("/dashboard/main.js", new File("main.js", SCRIPT)),
+            Map.entry("/dashboard/connection.js", new File("connection.js", SCRIPT)),
+            Map.entry("/dashboard/history.js", new File("history.js", SCRIPT)),
+            Map.entry("/dashboard/charts.js", new File("charts.js", SCRIPT)),
+            Map.entry("/dashboard/tables.js", new File("tables.js", SCRIPT)),
+            Map.entry("/dashboard/dom.js", new File("dom.js", SCRIPT)),
+            Map.entry("/dashboard/format.js", new File("format.js", SCRIPT)),
+            Map.entry("/dashboard/verdict.js", new File("verdict.js", SCRIPT)));
 
     private final Map<String, HttpAnswer> answers;
 

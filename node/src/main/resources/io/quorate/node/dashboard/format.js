@@ -56,3 +56,8 @@ export function clip(text, most) {
   const letters = Array.from(text);
   return letters.length <= most ? text : `${letters.slice(0, most - 1).join('')}…`;
 }
+
+/** What a validator is called: by the name that genesis or itself gave, which may be anything. */
+export function label(validator) {
+  return validator.name ?? `#${validator.index}`;
+}

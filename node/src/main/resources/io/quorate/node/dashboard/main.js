@@ -3,9 +3,10 @@
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
 import { byId, each, html, mark, say } from './dom.js';
-import { ago, bytes, count, millis, percent, short, whole } from './format.js';
+import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
 import { History } from './history.js';
-import { label, showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
+import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
+import { judged } from './verdict.js';
 
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
@@ -247,53 +248,11 @@ function showRound() {
 
 function showHealth(health) {
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
-  const { level, verdict, why } = judged(health);
+  const { level, verdict, why } = judged(health, state?.view);
   mark(byId('health'), 'level', level);
   say(byId('verdict'), verdict);
   say(byId('why'), why);
   document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
-}
-
-function judged(health) {
-  const wrongKey = (health.wrongKey ?? []).map(label);
-  const absent = health.notConnected.map(label).filter((name) => !wrongKey.includes(name)).join(', ');
-  const missing = (absent === '' ? '' : ` Not connected: ${absent}.`) + (wrongKey.length === 0 ? '' : ` With a wrong key: ${wrongKey.join(', ')}.`);
-  if (health.signing === 'SILENCED') {
-    return { level: 'bad', verdict: 'This validator does not vote', why: 'Another node runs with its key: quorate diagnose says what to do.' };
-  }
-  if (health.signing === 'WRONG_KEY') {
-    return { level: 'bad', verdict: 'This validator does not vote', why: 'It lacks its key: quorate diagnose says what to do.' };
-  }
-  if (health.signing === 'STOPPED') {
-    return { level: 'warn', verdict: 'This node is stopped', why: 'Its data are only read. Ask a running node about the chain.' };
-  }
-  if (!health.quorumConnected) {
-    return {
-      level: 'bad',
-      verdict: 'No block can become final: too little voting power is connected',
-      why: `${whole(health.connectedPower)} of ${whole(health.totalPower)} are, and a quorum is ${whole(health.quorumPower)}.${missing}`,
-    };
-  }
-  if (health.healthy && health.syncTarget !== undefined) {
-    return { level: 'warn', verdict: 'Catching up', why: `At block ${whole(health.finalizedHeight)} of ${whole(health.syncTarget)}.` };
-  }
-  if (!health.healthy) {
-    const why = `${health.reason[0].toUpperCase()}${health.reason.slice(1)}.`;
-    return { level: 'bad', verdict: 'No block becomes final', why };
-  }
-  if (health.sinceFinalizedMillis > SLOW_MILLIS) {
-    return { level: 'warn', verdict: 'Finality is late', why: `View ${whole(state?.view)} waits for ${health.waitingFor}.${missing}` };
-  }
-  const silent = health.notVoting.map(label).join(', ');
-  const clocks = health.wrongClocks.map(label).join(', ');
-  const troubles = [
-    missing.trim(),
-    silent === '' ? '' : `Connected, but not voting: ${silent}.`,
-    clocks === '' ? '' : `Wrong clock: ${clocks}.`,
-  ].filter((trouble) => trouble !== '');
-  return troubles.length === 0
-    ? { level: 'good', verdict: 'Blocks become final', why: 'All validators are connected and vote.' }
-    : { level: 'fair', verdict: 'Blocks become final', why: troubles.join(' ') };
 }
 
 function showFigures(health) {

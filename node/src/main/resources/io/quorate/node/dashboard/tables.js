@@ -1,7 +1,7 @@
 // The lists: validators, decisions, evidence, peers.
 
 import { byId, each, html, mark, pair, quote, row, say } from './dom.js';
-import { ago, bytes, clip, count, percent, whole } from './format.js';
+import { ago, bytes, clip, count, label, percent, whole } from './format.js';
 
 const DID = { notarize: 'notarized', nullify: 'nullified', finalize: 'finalized' };
 const ORDER = ['notarize', 'nullify', 'finalize'];
@@ -15,11 +15,6 @@ function table(section, items) {
   const empty = section.querySelector('.empty');
   if (empty !== null) empty.hidden = items.length > 0;
   return element.tBodies[0];
-}
-
-/** What a validator is called: by the name that genesis or itself gave, which may be anything. */
-export function label(validator) {
-  return validator.name ?? `#${validator.index}`;
 }
 
 export function showValidators({ validators, totalPower, quorumPower, toleratedPower, others }, { self, round, peers }) {

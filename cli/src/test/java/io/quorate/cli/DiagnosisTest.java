@@ -73,6 +73,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void aValidatorThatHasFallenSilentIsNotHealthyThoughBlocksBecomeFinal() {
+        health.put("signing", "SILENCED");
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines().get(0))
+                .isEqualTo("This validator does not vote: another node runs with its key.");
+        assertThat(diagnosis().advice()).contains("stop the wrong one", "quorate key protection resume");
+    }
+
+    @Test
     void nobodyIsToldToStartAValidatorThatThisNodeHasBanned() {
         lose("bob", 200);
         health.putArray("banned")

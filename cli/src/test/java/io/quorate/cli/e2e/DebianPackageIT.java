@@ -83,6 +83,15 @@ class DebianPackageIT {
     }
 
     @Test
+    void theServiceIsUnprivilegedHardenedAndRestarted() throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate.service")))
+                .contains("User=quorate", "NoNewPrivileges=yes", "CapabilityBoundingSet=", "ProtectSystem=strict")
+                .contains("Restart=on-failure")
+                .as("output goes to the journal unless a unit says otherwise")
+                .noneMatch(line -> line.startsWith("StandardOutput") || line.startsWith("StandardError"));
+    }
+
+    @Test
     void systemdAcceptsTheUnit() throws Exception {
         Path systemd = Programs.orSkip("systemd-analyze", "apt-get install systemd");
         // The program is not installed here, so the check gets one that is there.

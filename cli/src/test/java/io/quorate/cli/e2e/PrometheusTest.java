@@ -321,17 +321,19 @@ class PrometheusTest {
                   - interval: 1m
                     input_series:
                       - {series: 'consensus_signing{instance="a"}', values: 1x10}
-                      - {series: 'consensus_signing{instance="b"}', values: 0x10}
+                      - {series: 'consensus_signing{instance="b",reason="silenced"}', values: 0x10}
+                      - {series: 'consensus_validator_silence_seconds{instance="a",validator="b"}', values: 0+60x10}
                       - {series: 'disk_total_bytes{instance="a"}', values: 100x10}
                       - {series: 'disk_total_bytes{instance="b"}', values: 100x10}
                       - {series: 'disk_free_bytes{instance="a"}', values: 39-1x10}
                       - {series: 'disk_free_bytes{instance="b"}', values: 5x10}
                       - {series: 'validator_clock_offset_seconds{instance="a",validator="b"}', values: 5x10}
                     promql_expr_test:
-                      - expr: count by (alertname, instance, validator) (ALERTS{alertstate="firing"})
+                      - expr: count by (alertname, instance, validator, reason) (ALERTS{alertstate="firing"})
                         eval_time: 10m
                         exp_samples:
-                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b"}', value: 1}
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
+                          - {labels: '{alertname="ValidatorMissing",instance="a",validator="b"}', value: 1}
                           - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
                           - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
                 """);

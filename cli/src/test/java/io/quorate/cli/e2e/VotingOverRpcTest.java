@@ -279,6 +279,21 @@ class VotingOverRpcTest {
         assertThat(refused.out()).startsWith("NOT PASSED: \"sink\" is decided: \"no\", not \"yes\"\n");
     }
 
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aGateFailsIfItsDecisionClosesWithoutAResult() {
+        succeeds("register undecided");
+        succeeds("register opposed");
+        succeeds("open split --total-instances 2 --quorum supermajority");
+        succeeds("vote --instance undecided --decision split --value yes");
+        succeeds("vote --instance opposed --decision split --value no");
+
+        CommandResult closed = run("gate split --expect yes --timeout 1m");
+
+        assertThat(closed.status()).as(closed.toString()).isEqualTo(1);
+        assertThat(closed.out()).startsWith("NOT PASSED").contains("undecided", "opposed");
+    }
+
     /** These errors need no node. */
     @ParameterizedTest
     @Execution(ExecutionMode.CONCURRENT)

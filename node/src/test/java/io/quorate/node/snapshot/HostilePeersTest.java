@@ -104,6 +104,22 @@ class HostilePeersTest {
     }
 
     @Test
+    void thePartsComeFromAllPeersThatOfferTheSnapshot() throws InterruptedException {
+        List<Request> ofOnePeer = new ArrayList<>();
+        try (BasePath base = BasePath.open(directory);
+                Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
+            Peers peers = new Peers(restoration, request -> {
+                ofOnePeer.add(request);
+                return part(request);
+            });
+            assertThat(peers.sync.run()).isTrue();
+        }
+        assertThat(ofOnePeer).isNotEmpty();
+        assertThat(sent).filteredOn(Request.class::isInstance).hasSizeGreaterThan(ofOnePeer.size());
+        assertThat(penalized).isEmpty();
+    }
+
+    @Test
     void aPeerThatLeavesOutAllIsFoundOut() throws InterruptedException {
         completesInSpiteOf(request -> part(request, true, List.of()));
     }

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,13 @@ class StoreCheckTest {
         try (BasePath base = BasePath.open(config.storage().basePath());
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
-            StoreCheck.Report report = check(store, genesis);
+            List<StoreCheck.Progress> told = new ArrayList<>();
+            StoreCheck.Report report = StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), told::add);
+            assertThat(told)
+                    .hasSizeGreaterThan(TRANSACTIONS)
+                    .last()
+                    .extracting(StoreCheck.Progress::done)
+                    .isEqualTo(report.entries());
             assertThat(report.transactions()).isEqualTo(TRANSACTIONS);
             assertThat(report.certificates()).isPositive();
             assertThat(report.entries()).isGreaterThan(TRANSACTIONS);

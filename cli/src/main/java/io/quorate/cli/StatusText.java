@@ -113,7 +113,7 @@ record StatusText(String url, JsonNode all) {
         }
         JsonNode vote = validator.path("lastVote");
         return vote.isMissingNode()
-                ? "connected, no vote in this epoch yet"
+                ? "connected, but this node has heard no vote of it in this epoch yet"
                 : "votes: " + text(vote, "kind") + " in view " + text(vote, "view") + ", "
                         + seconds(vote.path("agoMillis")) + " ago";
     }

@@ -147,7 +147,7 @@ final class TopCommand implements Callable<Integer> {
         return vote.hasNonNull("agoMillis")
                 ? String.format(
                         Locale.ROOT, "%.1f s ago", vote.path("agoMillis").asLong() / 1e3)
-                : "none in epoch";
+                : "none heard";
     }
 
     private static String line(String... parts) {

@@ -55,7 +55,7 @@ record ValidatorCommand(Terminal terminal) {
         terminal.show("epoch " + text(result, "epoch") + ", power "
                 + text(result, "totalPower") + ", a quorum is "
                 + text(result, "quorumPower"));
-        terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "changes in"));
+        terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "status changes in"));
         result.path("validators").forEach(this::show);
         result.path("others").forEach(this::show);
         return 0;

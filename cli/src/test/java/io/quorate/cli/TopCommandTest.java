@@ -45,7 +45,7 @@ class TopCommandTest {
                         "validator          power     last vote connected    height  received      sent",
                         "alice                  1     0.1 s ago itself           30",
                         "bob                    1    45.0 s ago inbound           9     999 B    1.5 kB",
-                        "charlie                1 none in epoch no                8       1 B       1 B",
+                        "charlie                1    none heard no                8       1 B       1 B",
                         "and 1 other peers: see quorate peers");
     }
 

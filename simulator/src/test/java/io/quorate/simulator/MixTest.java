@@ -55,6 +55,12 @@ class MixTest {
         assertThat(Simulation.run(RandomMix.of(2, 10)).fingerprint()).isNotEqualTo(one.fingerprint());
     }
 
+    /** A node found evidence while it was cut off, and then its journal rotted. */
+    @Test
+    void evidenceThatOnlyALostNodeHeldNeedNotSpread() {
+        assertThat(Simulation.run(RandomMix.of(9_402_223, 100)).violation()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, ADDED_FAULTS, RandomMix.SMALL, RandomMix.SMALL + ADDED_FAULTS})
     void randomScenariosAreTolerable(long first) {

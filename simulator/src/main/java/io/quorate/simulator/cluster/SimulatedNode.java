@@ -426,8 +426,12 @@ final class SimulatedNode {
         if (isHonest()) {
             lostVotes.diskReplaced();
             world.checker().isBackAt(validator, other.told());
-            world.checker().forgetProofs(offence -> world.honest().stream().anyMatch(one -> one.hasProof(offence)));
+            forgetLostProofs();
         }
+    }
+
+    private void forgetLostProofs() {
+        world.checker().forgetProofs(offence -> world.honest().stream().anyMatch(one -> one.hasProof(offence)));
     }
 
     /** Moves the node to an empty disk, into which its exported signing history is imported. */
@@ -479,6 +483,7 @@ final class SimulatedNode {
         } catch (StorageException e) {
             if (!isRunning() && isHonest() && disk.isDamaged()) {
                 lost = true;
+                forgetLostProofs();
                 world.report(
                         observer -> observer.stopped(world.queue().now(), number, "will not start: " + e.getMessage()));
             } else {

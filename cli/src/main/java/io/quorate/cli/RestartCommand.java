@@ -11,6 +11,7 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.StoreRestorer;
@@ -158,6 +159,7 @@ record RestartCommand(Terminal terminal) {
                         path
                                 + " has blocks already: start the node if they are of the new chain, or choose another --base-path");
             }
+            FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
             Path scratch = target.root().resolve("restarting");
             SnapshotCommand.delete(scratch);
             try (ChainRestart restart = source.open(scratch)) {

@@ -10,6 +10,7 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.Snapshots;
@@ -182,6 +183,7 @@ record SnapshotCommand(Terminal terminal) {
             if (!StoreRestorer.isPossible(base)) {
                 throw OperatorException.failure(path + " has blocks already: choose another --base-path");
             }
+            FileSigningJournal.verify(base, genesis.chain());
             return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, genesis, votes, base));
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);

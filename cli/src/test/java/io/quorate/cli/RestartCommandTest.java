@@ -16,6 +16,9 @@ import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.FileSigningJournal;
+import io.quorate.storage.JournalLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,6 +108,20 @@ class RestartCommandTest {
 
         assertThat(directory.resolve("one.json")).hasSameBinaryContentAs(directory.resolve("other.json"));
         assertThat(fail(plan + ",nobody --out @none.json")).contains("no such validator");
+    }
+
+    @Test
+    void aBasePathWithTheOldChainsJournalIsRefused() {
+        try (BasePath base = BasePath.open(directory.resolve("reused"))) {
+            FileSigningJournal.open(
+                            base,
+                            GenesisFile.read(directory.resolve("old.json")).chain(),
+                            JournalLimits.DEFAULT)
+                    .close();
+        }
+
+        assertThat(fail("restart apply --old-chain @old.json --in @last --chain @last.json --base-path @reused"))
+                .contains("the signing journal", "choose another --base-path");
     }
 
     @Test

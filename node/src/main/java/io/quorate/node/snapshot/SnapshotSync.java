@@ -155,7 +155,11 @@ public final class SnapshotSync {
 
     /** Fetches a snapshot and finishes the restoration; false if there is none. */
     boolean run() throws InterruptedException {
-        restoration.current().ifPresent(begun -> LOG.info("a part of the state of block {} is here from the last start; it is kept if that snapshot is chosen again", begun.header().height()));
+        restoration
+                .current()
+                .ifPresent(begun -> LOG.info(
+                        "a part of the state of block {} is here from the last start; it is kept if that snapshot is chosen again",
+                        begun.header().height()));
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Candidate> chosen = choose();
             if (chosen.isEmpty()) {

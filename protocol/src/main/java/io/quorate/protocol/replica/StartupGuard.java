@@ -32,6 +32,12 @@ final class StartupGuard {
      */
     private static final int DOUBT_TICKS = 8;
 
+    /**
+     * How long a validator whose journal is lost or old listens, if the others can go on without it: 30 s. They may listen
+     * for 10 s themselves, and must then leave the view in which it may have signed.
+     */
+    private static final int FORGETFUL_TICKS = 120;
+
     /** Number of views for which it listens for another node with its key. */
     private static final int VIEWS = 2;
 
@@ -214,12 +220,33 @@ final class StartupGuard {
             state = listens && !isNew ? SigningState.LISTENING : SigningState.SIGNING;
             ticks = 0;
             viewsHeard = 0;
-        } else if (state == SigningState.LISTENING && (viewsHeard >= VIEWS || ticks >= LONG_TICKS)) {
+        } else if (state == SigningState.LISTENING && (viewsHeard >= VIEWS || ticks >= listeningTicks(consensus))) {
             state = SigningState.SIGNING;
         } else {
             return false;
         }
         return isSigning();
+    }
+
+    /** A vote that the journal has lost may have reached only a stranger, who is not asked and can prove it later. */
+    private int listeningTicks(ConsensusState consensus) {
+        boolean old = consensus.head().height().number() - headAtStart.number() > VIEWS;
+        boolean forgetful = !remembers || journalIncomplete || old;
+        return forgetful && consensus.epoch().set().isQuorum(answered(consensus)) ? FORGETFUL_TICKS : LONG_TICKS;
+    }
+
+    /** The other validators whose answers count. */
+    private Signers answered(ConsensusState consensus) {
+        ValidatorSet set = consensus.epoch().set();
+        Signers answered = Signers.none(set.size());
+        for (ValidatorIndex index : set.indexes()) {
+            AnswerProgress one = answers.get(set.get(index).key());
+            // The answer lacks votes up to the giver's finality, so it counts only once that round is final here, too.
+            if (one != null && one.complete() && !one.finalized().isAfter(consensus.finalized())) {
+                answered = answered.with(index);
+            }
+        }
+        return answered;
     }
 
     private boolean isToldEnough(ConsensusState consensus) {
@@ -230,14 +257,7 @@ final class StartupGuard {
             return false;
         }
         Signers onlySelf = Signers.none(set.size()).with(self.get());
-        Signers answered = onlySelf;
-        for (ValidatorIndex index : set.indexes()) {
-            AnswerProgress one = answers.get(set.get(index).key());
-            // The answer lacks votes up to the giver's finality, so it counts only once that round is final here, too.
-            if (one != null && one.complete() && !one.finalized().isAfter(consensus.finalized())) {
-                answered = answered.with(index);
-            }
-        }
+        Signers answered = answered(consensus).with(self.get());
         if (!set.isQuorum(answered)) {
             quorumAt = Optional.empty();
             return false;

@@ -2,9 +2,13 @@ package io.quorate.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two nodes with the key of one validator, and nodes that may be the second one: consensus.md, Before the first vote of a
@@ -103,6 +107,28 @@ class DuplicateKeyTest {
         assertThat(cluster.votes(3)).isEmpty();
 
         cluster.runUntil(Duration.ofSeconds(6), () -> !cluster.votes(3).isEmpty());
+    }
+
+    /** Only a stranger may hold what it signed in that view, and would prove a second proposal to be an equivocation. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aValidatorWithoutItsJournalLeavesTheViewInWhichAllStoppedToTheOthers(int forgetful) {
+        Cluster cluster = new Cluster(7, 1, 1, 1, 1).startAll();
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.lowestHeight() >= 3);
+        Round stopped = cluster.replica(forgetful).snapshot().round();
+        cluster.stop(0, 1, 2, 3);
+        cluster.world.machines().forEach(node -> node.configure(config -> config.withDoppelgangerCheck(true)));
+        cluster.node(forgetful).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        int before = cluster.votes(forgetful).size();
+
+        cluster.start(IntStream.range(0, 4).toArray());
+        cluster.runUntil(
+                Duration.ofMinutes(1),
+                () -> signing(cluster, forgetful) == SigningState.SIGNING && cluster.lowestHeight() >= 8);
+
+        assertThat(cluster.votes(forgetful).stream().skip(before))
+                .isNotEmpty()
+                .allMatch(vote -> vote.round().isAfter(stopped));
     }
 
     /** Two of three validators are a quorum, so the view that one of them nullified needs its old vote or a new one. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
@@ -98,7 +99,9 @@ record StatusText(String url, JsonNode all) {
 
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
-        if (is(Progress.STOPPED) || is(Progress.LEFT_BEHIND)) {
+        // The votes that a node gets while it is behind are old ones.
+        if (Stream.of(Progress.STOPPED, Progress.LEFT_BEHIND, Progress.BEHIND, Progress.CATCHING_UP)
+                .anyMatch(this::is)) {
             return "this node cannot tell what it does now";
         }
         if (listed("wrongKey", validator).isPresent()) {

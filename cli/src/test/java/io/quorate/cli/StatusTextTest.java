@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connected, voting and signing are three things. */
 class StatusTextTest {
@@ -84,9 +86,10 @@ class StatusTextTest {
         assertThat(lines()).contains("problem     this node is left behind at height 1");
     }
 
-    @Test
-    void aNodeThatIsLeftBehindSaysNothingOfTheValidatorsOfItsOldSet() {
-        health.put("progress", "LEFT_BEHIND").putArray("notConnected").add(member(1, "bob"));
+    @ParameterizedTest
+    @ValueSource(strings = {"LEFT_BEHIND", "BEHIND", "CATCHING_UP"})
+    void aNodeThatIsBehindSaysNothingOfTheValidatorsOfItsOldSet(String progress) {
+        health.put("progress", progress).putArray("notConnected").add(member(1, "bob"));
         validators.add(member(1, "bob"));
 
         assertThat(String.join("\n", lines())).contains("cannot tell").doesNotContain("votes:", "nothing comes");

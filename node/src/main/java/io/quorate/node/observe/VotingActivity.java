@@ -32,6 +32,8 @@ public final class VotingActivity implements Observer {
      */
     private static final int SILENCE_INTERVALS = 12;
 
+    private static final long ABSENT_NANOS = Duration.ofSeconds(3).toNanos();
+
     private final Function<Epoch, Optional<ValidatorSet>> sets;
     private final long silenceNanos;
     private final long recentNanos;
@@ -98,6 +100,18 @@ public final class VotingActivity implements Observer {
                 .filter(voted -> nanos.getAsLong() - voted < recentNanos
                         || (reached.contains(validator) && silence(validator).isEmpty()))
                 .isPresent();
+    }
+
+    /** Whether each validator of a set keeps up with the others' votes. A few seconds of absence suffice for false. */
+    public boolean allKeepUp(ValidatorSet set) {
+        long now = nanos.getAsLong();
+        return set.validators().stream()
+                .map(validator -> voters.get(validator.key()))
+                .allMatch(voter -> voter != null
+                        && voter.voted().isPresent()
+                        && voter.overtaken()
+                                .filter(since -> now - since > ABSENT_NANOS)
+                                .isEmpty());
     }
 
     /** How long a validator has been silent while others voted; empty if it votes, or this node hears no peer or is behind. */

@@ -6,6 +6,7 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.Snapshots;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -71,15 +72,21 @@ final class Maintenance implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** Starts the tasks that are due by the settings. Called about once a second, always by the same thread. */
-    void startDue() {
+    /**
+     * Starts the tasks that are due by the settings. Called about once a second, always by the same thread.
+     *
+     * @param leastAge no block is removed that is younger than this, by the time of the newest one
+     */
+    void startDue(Duration leastAge) {
         if (schedule.take(durable.get())) {
             logFailure(takeSnapshot());
         }
-        kept.ifPresent(this::removeSurplus);
+        kept.ifPresent(keep -> removeSurplus(keep, leastAge));
         // Each removal that is still to come would rewrite the indexes again.
         boolean removing = !pruning.isDone()
-                || (!pruning.isCompletedExceptionally() && pruning.join().more());
+                || (leastAge.isZero()
+                        && !pruning.isCompletedExceptionally()
+                        && pruning.join().more());
         if (!removing
                 && store.canReclaimSpace()
                 && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= PAUSE : reclaiming.isDone())) {
@@ -100,17 +107,29 @@ final class Maintenance implements AutoCloseable {
         });
     }
 
-    private void removeSurplus(int keep) {
+    private void removeSurplus(int keep, Duration leastAge) {
         if (!pruning.isDone() || (pruning.isCompletedExceptionally() && ++sinceFailure < PAUSE)) {
             return;
         }
         sinceFailure = 0;
         boolean begun = !pruning.isCompletedExceptionally() && pruning.join().more();
         long surplus = durable.get().number() + 1 - keep - store.oldest().number();
-        if (begun || surplus >= Math.max(MIN_SURPLUS, keep / 4)) {
+        boolean due = begun || surplus >= Math.max(MIN_SURPLUS, keep / 4);
+        if (due
+                && !isYounger(
+                        store.oldest().plus(Math.max(0, Math.min(surplus, MAX_REMOVED_AUTOMATICALLY))), leastAge)) {
             pruning = removeOld(keep, MAX_REMOVED_AUTOMATICALLY);
             logFailure(pruning);
         }
+    }
+
+    private boolean isYounger(Height height, Duration age) {
+        return store.header(height)
+                .flatMap(header -> store.head()
+                        .filter(head -> header.time()
+                                .plus(age)
+                                .isAfter(head.block().header().time())))
+                .isPresent();
     }
 
     CompletableFuture<Snapshots.Taken> takeSnapshot() {

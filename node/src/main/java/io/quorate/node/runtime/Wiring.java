@@ -112,6 +112,9 @@ final class Wiring {
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
+    /** The time that an idle chain takes for the blocks that pruning keeps. */
+    private final Duration keptWhenIdle;
+
     final ValidatorNames names;
     final VotingActivity votingActivity;
     final LeaderClocks leaderClocks;
@@ -167,6 +170,8 @@ final class Wiring {
                 votes,
                 instruments.counted(SignatureSchemes.ed25519()),
                 new SeenTransactions(SeenTransactions.CAPACITY));
+        this.keptWhenIdle =
+                genesis.blockInterval().multipliedBy(config.storage().kept().orElse(0));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         CertifiedSubjects certified = new CertifiedSubjects(published::sets);
         this.verifierPool = resources.add(new VerifierPool(
@@ -420,6 +425,13 @@ final class Wiring {
         failure.complete(cause);
     }
 
+    /** Strangers can cause many blocks in a short outage. They must not get those pruned that the validator will need. */
+    private Duration keptForAbsentValidators(ReplicaSnapshot snapshot) {
+        boolean allThere = snapshot.self().isEmpty()
+                || votingActivity.allKeepUp(snapshot.epoch().set());
+        return allThere || diskReserve.isReached() ? Duration.ZERO : keptWhenIdle;
+    }
+
     /** Runs about once a second. */
     private void check() {
         try {
@@ -433,7 +445,7 @@ final class Wiring {
                     stallDetector.progress());
             peerLog.summarize();
             diskReserve.check();
-            maintenance.startDue();
+            maintenance.startDue(keptForAbsentValidators(snapshot));
             instruments.report(network.traffic());
             instruments.report(keyCheck.signing(snapshot.signing()));
             instruments.report(snapshot.epoch().set(), votingActivity);

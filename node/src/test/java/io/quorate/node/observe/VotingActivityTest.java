@@ -62,6 +62,20 @@ class VotingActivityTest {
     }
 
     @Test
+    void aValidatorStopsKeepingUpLongBeforeItIsCalledSilent() {
+        assertThat(activity.allKeepUp(set)).as("nobody was heard yet").isFalse();
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        vote(Round.of(1, 2), 0, 1, 2);
+        assertThat(activity.allKeepUp(set)).isTrue();
+
+        pass(Duration.ofSeconds(4));
+        assertThat(activity.allKeepUp(set)).isFalse();
+
+        vote(Round.of(1, 2), 3);
+        assertThat(activity.allKeepUp(set)).isTrue();
+    }
+
+    @Test
     void silenceLastsOverTheEndOfAnEpoch() {
         vote(Round.of(1, 1), 0, 1, 2, 3);
         vote(Round.of(1, 2), 0, 1, 2);

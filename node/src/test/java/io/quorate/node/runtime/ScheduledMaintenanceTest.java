@@ -31,6 +31,7 @@ import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.Snapshots;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ class ScheduledMaintenanceTest {
                         new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable::get, settings)) {
             fill(store);
             durable.set(new Height(KEPT + 900));
-            maintenance.startDue();
+            maintenance.startDue(Duration.ZERO);
             // Tasks run in order, so this one ends after those that were started.
             assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
                     .as("too few surplus blocks")
@@ -72,7 +73,12 @@ class ScheduledMaintenanceTest {
             assertThat(directory.resolve("snapshots")).doesNotExist();
 
             durable.set(new Height(BLOCKS - 1));
-            maintenance.startDue();
+            maintenance.startDue(Duration.ofMillis(KEPT + 100));
+            assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
+                    .as("an absent validator may need the blocks, which are a millisecond apart")
+                    .isEqualTo(Height.ZERO);
+
+            maintenance.startDue(Duration.ofMillis(KEPT - 100));
             assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
                     .isEqualTo(new Height(BLOCKS - KEPT));
             assertThat(directory.resolve("snapshots/" + (BLOCKS - 1))).isDirectory();
@@ -97,7 +103,7 @@ class ScheduledMaintenanceTest {
                 Maintenance maintenance =
                         new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable, settings)) {
             for (int call = 0; call <= Maintenance.PAUSE; call++) {
-                maintenance.startDue();
+                maintenance.startDue(Duration.ZERO);
                 // Tasks run in order, so this one ends after the one that was started.
                 assertThatThrownBy(() -> maintenance.removeOld(KEPT).get(1, TimeUnit.MINUTES))
                         .hasMessageContaining("the disk is gone");

@@ -1,5 +1,6 @@
 package io.quorate.node.observe;
 
+import io.quorate.node.EmptyBlocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
@@ -12,6 +13,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.Collections;
@@ -61,17 +63,29 @@ class VotingActivityTest {
         assertThat(silence(3)).isEmpty();
     }
 
+    private void notarize(long view, int... voters) {
+        vote(Round.of(1, view));
+        Subject subject = Subject.notarize(
+                Round.of(1, view), new View(0), EmptyBlocks.at(1).id());
+        for (int voter : voters) {
+            activity.counted(new Vote(subject, new ValidatorIndex(voter), SIGNATURE));
+        }
+    }
+
     @Test
-    void aValidatorStopsKeepingUpLongBeforeItIsCalledSilent() {
+    void onlyNotarizingNewBlocksShowsThatAValidatorKeepsUp() {
         assertThat(activity.allKeepUp(set)).as("nobody was heard yet").isFalse();
-        vote(Round.of(1, 1), 0, 1, 2, 3);
-        vote(Round.of(1, 2), 0, 1, 2);
+        notarize(1, 0, 1, 2, 3);
+        notarize(2, 0, 1, 2);
         assertThat(activity.allKeepUp(set)).isTrue();
 
         pass(Duration.ofSeconds(4));
+        notarize(100, 0, 1, 2);
+        notarize(2, 3);
+        vote(Round.of(1, 100), 3);
         assertThat(activity.allKeepUp(set)).isFalse();
 
-        vote(Round.of(1, 2), 3);
+        notarize(100, 3);
         assertThat(activity.allKeepUp(set)).isTrue();
     }
 

@@ -23,6 +23,8 @@ final class StrangerTime {
 
     private static final long LIMIT_NANOS = PERIOD_NANOS / 5;
 
+    private static final long MAX_DEBT_NANOS = 20 * LIMIT_NANOS;
+
     private final LongSupplier nanoTime;
     private final Function<ChannelHandlerContext, Object> thread;
     private final Map<Object, Budget> budgets = new ConcurrentHashMap<>();
@@ -45,8 +47,9 @@ final class StrangerTime {
         /** How long strangers must wait, in nanoseconds; 0 if there is time left in this period. */
         long waitNanos(long now) {
             if (now - since >= PERIOD_NANOS) {
+                // One long read is paid for by the next periods. The cap is for a pause of the whole process.
+                spent = Math.max(0, Math.min(spent, MAX_DEBT_NANOS) - (now - since) / PERIOD_NANOS * LIMIT_NANOS);
                 since = now;
-                spent = 0;
             }
             return spent < LIMIT_NANOS ? 0 : since + PERIOD_NANOS - now;
         }

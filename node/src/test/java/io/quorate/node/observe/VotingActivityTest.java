@@ -1,10 +1,10 @@
 package io.quorate.node.observe;
 
-import io.quorate.node.EmptyBlocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.PeerId;

@@ -81,6 +81,20 @@ class StrangerTimeTest {
     }
 
     @Test
+    void aReadThatTakesAWholePeriodIsPaidForByTheNextOnes() {
+        EmbeddedChannel stranger = channel();
+        stranger.writeInbound(100);
+        stranger.writeInbound(1);
+        for (int period = 1; period < 4; period++) {
+            passTime(100, stranger);
+        }
+        assertThat(read).containsExactly(100);
+
+        passTime(100, stranger);
+        assertThat(read).containsExactly(100, 1);
+    }
+
+    @Test
     void whatWaitsIsReleasedWhenTheConnectionEnds() {
         EmbeddedChannel stranger = channel();
         ByteBuf waiting = Unpooled.buffer(10);

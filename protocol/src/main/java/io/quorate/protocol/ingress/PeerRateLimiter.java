@@ -7,7 +7,6 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * <p>The rate is a multiple of what an honest peer sends: a view takes a handful of messages for each validator whose
  * votes the peer forwards. The burst covers everything that the buffers between two nodes may hold after one of them
  * was paused. Limits survive a disconnect, so that reconnecting does not reset them. At most {@link #MAX_PEERS} peers
- * are tracked; the least recently active is evicted first. Thread-safe.
+ * are tracked; the least recently active is evicted first, if possible one that has left. Thread-safe.
  */
 public final class PeerRateLimiter implements Network {
     /** Sustained rate, in messages per second. */
@@ -66,6 +65,7 @@ public final class PeerRateLimiter implements Network {
         private final TokenBucket rate;
         private final TokenBucket repeatRate;
         private DuplicateLimiter duplicates = new DuplicateLimiter();
+        private boolean left;
         private long overRate;
         private long repeated;
         private final RequestedBlocks requested = new RequestedBlocks();
@@ -173,6 +173,7 @@ public final class PeerRateLimiter implements Network {
         Allowance known = allowances.get(peer);
         if (known != null) {
             known.duplicates = new DuplicateLimiter();
+            known.left = true;
         }
     }
 
@@ -188,11 +189,15 @@ public final class PeerRateLimiter implements Network {
             allowance = new Allowance(repeats, nanoClock);
             allowances.put(peer, allowance);
             if (allowances.size() > MAX_PEERS) {
-                Iterator<PeerId> eldest = allowances.keySet().iterator();
-                eldest.next();
-                eldest.remove();
+                // A paused validator must keep its entry: its late answers would else count as unrequested.
+                allowances.remove(allowances.entrySet().stream()
+                        .filter(entry -> entry.getValue().left)
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(allowances.keySet().iterator().next()));
             }
         }
+        allowance.left = false;
         return allowance;
     }
 

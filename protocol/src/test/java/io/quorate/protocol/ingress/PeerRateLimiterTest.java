@@ -331,4 +331,16 @@ class PeerRateLimiterTest {
         }
         assertThat(rateLimiter.take(BOB, SMALL)).isTrue();
     }
+
+    @Test
+    void strangersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
+        rateLimiter.send(BOB, new Message.RangeRequest(new Height(1), 8));
+        for (int i = 0; i < 2_000; i++) {
+            rateLimiter.take(new PeerId("peer" + i), SMALL);
+            rateLimiter.forget(new PeerId("peer" + i));
+        }
+
+        assertThat(acceptedBlocks(BOB, 1, 8)).isEqualTo(8);
+        assertThat(charges).isEmpty();
+    }
 }

@@ -105,7 +105,7 @@ final class TopCommand implements Callable<Integer> {
                 + StatusText.member(state.path("leader"))
                 + ", waits for " + text(state, "waitingFor"));
         lines.add("");
-        lines.add(line("validator", "power", "last vote", "connected", "height", "received", "sent"));
+        lines.add(line("validator", "power", "heard in epoch", "connected", "height", "received", "sent"));
         Map<String, JsonNode> others = new LinkedHashMap<>();
         now.peers().path("peers").forEach(peer -> others.put(text(peer, "id"), peer));
         for (JsonNode validator : now.validators().path("validators")) {
@@ -123,7 +123,7 @@ final class TopCommand implements Callable<Integer> {
                             ? "itself"
                             : peer.filter(found -> !StatusText.isSilent(found))
                                     .map(found -> text(found, "direction"))
-                                    .orElse("no"),
+                                    .orElse(hasWrongKey(validator, now.health()) ? "wrong key" : "no"),
                     isSelf
                             ? "" + now.height()
                             : peer.map(found -> text(found, "finalizedHeight")).orElse(""),
@@ -138,6 +138,10 @@ final class TopCommand implements Callable<Integer> {
         return lines;
     }
 
+    private static boolean hasWrongKey(JsonNode validator, JsonNode health) {
+        return health.path("wrongKey").findValues("index").contains(validator.path("index"));
+    }
+
     private static String rate(Reading before, Reading now) {
         double seconds = (now.nanos() - before.nanos()) / 1e9;
         return String.format(Locale.ROOT, ", %.1f blocks/s", (now.height() - before.height()) / seconds);
@@ -147,11 +151,11 @@ final class TopCommand implements Callable<Integer> {
         return vote.hasNonNull("agoMillis")
                 ? String.format(
                         Locale.ROOT, "%.1f s ago", vote.path("agoMillis").asLong() / 1e3)
-                : "none heard";
+                : "not yet";
     }
 
     private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %7s %13s %-9s %9s %9s %9s", (Object[]) parts)
+        return String.format(Locale.ROOT, "%-16s %7s %14s %-9s %9s %9s %9s", (Object[]) parts)
                 .stripTrailing();
     }
 }

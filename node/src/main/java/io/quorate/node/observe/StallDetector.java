@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,14 +88,7 @@ public final class StallDetector {
         return progress == Progress.FINALIZING;
     }
 
-    /** Checks at once if the last check found a problem, so that no reason contradicts the height or the peers beside it. */
-    public synchronized void refresh(ReplicaSnapshot snapshot, Supplier<List<PeerSummary>> peers) {
-        if (reason.isPresent()) {
-            check(snapshot, peers.get());
-        }
-    }
-
-    /** Checks for progress. Thread-safe. */
+    /** Checks for progress: once a second, and before each answer about health, which must not be stale. Thread-safe. */
     public synchronized void check(ReplicaSnapshot snapshot, List<PeerSummary> peers) {
         long now = nanoClock.getAsLong();
         long current = snapshot.head().height().number();
@@ -119,7 +111,7 @@ public final class StallDetector {
             progress = Progress.BEHIND;
         } else if (started || !moves) {
             String why = ahead.map(this::leftBehind)
-                    .orElseGet(() -> explain(snapshot, peers, TimeUnit.NANOSECONDS.toSeconds(now - madeNanos)));
+                    .orElseGet(() -> explain(snapshot, peers, secondsWithoutBlock(snapshot, now)));
             reason = Optional.of(why);
             progress = ahead.isPresent() ? Progress.LEFT_BEHIND : Progress.STALLED;
             if (now - warnedNanos > WARN_INTERVAL_NANOS) {
@@ -146,6 +138,14 @@ public final class StallDetector {
                 .sorted()
                 .toList();
         return claims.stream().skip((claims.size() - 1) / 2).findFirst().filter(claim -> claim > height + 1);
+    }
+
+    /** The time before this process started counts too, except for genesis, which may be much older than its chain. */
+    private long secondsWithoutBlock(ReplicaSnapshot snapshot, long now) {
+        long ageMillis = started || height == 0
+                ? 0
+                : chainClock.getAsLong() - snapshot.head().time().millis();
+        return Math.max(TimeUnit.NANOSECONDS.toSeconds(now - madeNanos), TimeUnit.MILLISECONDS.toSeconds(ageMillis));
     }
 
     private String leftBehind(long ahead) {

@@ -51,6 +51,9 @@ public final class VotingActivity implements Observer {
     /** This node's validator, and those from whose nodes something comes. */
     private volatile Set<PublicKey> reached = Set.of();
 
+    /** Whether new blocks became final at the last call of {@link #connected}, which one thread makes. */
+    private boolean caughtUp;
+
     private volatile boolean cutOff;
     private volatile boolean finalizing = true;
 
@@ -87,6 +90,14 @@ public final class VotingActivity implements Observer {
     /** Tells which peers are connected now, which validator this node is, and what it sees of the chain. */
     public void connected(List<PeerSummary> peers, Optional<PublicKey> self, Progress progress) {
         finalizing = progress == Progress.FINALIZING;
+        if (finalizing && !caughtUp) {
+            // The certificates on the way here were old. They show nothing of who votes today.
+            voters.replaceAll(
+                    (key, voter) -> voter.direct() || voter.overtaken().isEmpty()
+                            ? voter
+                            : new Voter(Optional.empty(), voter.overtaken(), false));
+        }
+        caughtUp = finalizing;
         // A node that is behind has only old certificates, which say nothing of who votes today.
         boolean behind = progress.isBehind();
         cutOff = behind || peers.stream().allMatch(PeerSummary::isSilent);

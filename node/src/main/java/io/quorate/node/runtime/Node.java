@@ -180,7 +180,7 @@ public final class Node implements NodeService, AutoCloseable {
         if (parts.failure.isDone()) {
             return Optional.of("it has stopped");
         }
-        parts.stallDetector.refresh(consensus(), parts.peers);
+        parts.stallDetector.check(consensus(), parts.peers.get());
         NodeSigning signing = signing();
         return signing.isFault() ? Optional.of("this validator " + signing.text()) : parts.stallDetector.reason();
     }

@@ -34,7 +34,7 @@ export function showValidators({ validators, totalPower, quorumPower, toleratedP
       const now = phaseOf(validator, round);
       say(phase, now);
       mark(phase, 'phase', now);
-      if (validator.lastVote === undefined) pair(vote, 'none heard', '');
+      if (validator.lastVote === undefined) pair(vote, 'none heard in this epoch', '');
       else pair(vote, `${validator.lastVote.kind} ${whole(validator.lastVote.view)}`, `, ${ago(validator.lastVote.agoMillis)}`);
       const peer = peers.get(validator.publicKey);
       say(score, isSelf ? 'this node' : peer ? scored(peer.faultPoints) : 'not connected');

@@ -332,9 +332,9 @@ class StallDetectorTest {
     void aHaltIsOverAsSoonAsSomebodyAsksAfterANewBlock() {
         assertThat(reasonAmong(7)).startsWith("no block became final");
 
-        detector.refresh(at(7, VOTES, Optional.empty()), List::of);
+        detector.check(at(7, VOTES, Optional.empty()), List.of());
         assertThat(detector.reason()).isPresent();
-        detector.refresh(at(8, VOTES, Optional.empty()), List::of);
+        detector.check(at(8, VOTES, Optional.empty()), List.of());
         assertThat(detector.reason()).isEmpty();
     }
 
@@ -342,8 +342,15 @@ class StallDetectorTest {
     void aValidatorIsNoLongerCalledAbsentAsSoonAsSomebodyAsksAfterItsReturn() {
         assertThat(reasonAmong(7)).endsWith("not connected: bob, charlie, dave");
 
-        detector.refresh(at(7, VOTES, Optional.empty()), () -> List.of(peerAt(7, Optional.of("bob"))));
+        detector.check(at(7, VOTES, Optional.empty()), List.of(peerAt(7, Optional.of("bob"))));
 
         assertThat(detector.reason().orElseThrow()).endsWith("not connected: charlie, dave");
+    }
+
+    @Test
+    void aNodeThatStartsOnAHaltedChainCountsFromItsLastBlock() {
+        ageMillis = 43_000;
+
+        assertThat(reasonAmong(7)).startsWith("no block became final for 43 s");
     }
 }

@@ -225,6 +225,17 @@ class VotingActivityTest {
     }
 
     @Test
+    void theCertificatesThatANodeCaughtUpOnMakeNobodyActive() {
+        Signers signers = Signers.none(4).with(new ValidatorIndex(3));
+        activity.certified(new Certificate(Subject.nullify(Round.of(1, 1)), signers, List.of(SIGNATURE)));
+        vote(Round.of(1, 900), 0, 1, 2);
+
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
+
+        assertThat(scrape(set)).contains("consensus_active_participants 3.0");
+    }
+
+    @Test
     void aVoteInALaterRoundMakesNobodySilent() {
         vote(Round.of(1, 1), 0, 1, 2);
         activity.counted(new Vote(Subject.nullify(Round.of(1, 50)), new ValidatorIndex(3), SIGNATURE));

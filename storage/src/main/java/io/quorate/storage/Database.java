@@ -575,7 +575,7 @@ final class Database implements AutoCloseable {
     }
 
     private static final String REPAIR = ": move that directory away and start again, and the chain is fetched from "
-            + "peers; leave journal, keys and journal.id as they are";
+            + "peers; leave journal, keystore and journal.id as they are";
 
     private Optional<byte[]> read(Column column, byte[] key, ReadOptions options) throws RocksDBException {
         return Optional.ofNullable(rocks.get(handle(column), options, key));

@@ -44,13 +44,15 @@ public final class StateView implements StateSnapshot {
      *
      * @param from the first key
      * @param to the key before which to end
-     * @param bytes how much to read before ending; at least one entry is read
+     * @param bytes how much to read before ending; less is read only if the range has no more
      */
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
         NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
         sorted = Optional.of(changed);
         NavigableSet<StateKey> left = changed.subSet(StateKey.of(from), true, StateKey.of(to), false);
         byte[] next = from;
+        List<StateEntry> entries = new ArrayList<>();
+        long read = 0;
         while (true) {
             List<StateEntry> stored = entries(view.range(Column.STATE, next, to, bytes));
             boolean last = bytes(stored) < bytes;
@@ -66,17 +68,19 @@ public final class StateView implements StateSnapshot {
                         .map(value -> key.length() + value.length)
                         .orElse(0);
             }
-            List<StateEntry> entries = firstOf(merged, bytes);
-            if (last || !entries.isEmpty()) {
+            List<StateEntry> more = firstOf(merged, bytes - read);
+            entries.addAll(more);
+            read += bytes(more);
+            if (last || read >= bytes) {
                 return entries;
             }
-            // All that was read has been deleted since.
+            // Some of what was read has been deleted since, or is shorter now.
             left = left.tailSet(merged.lastKey(), false);
             next = after(merged.lastKey());
         }
     }
 
-    private static List<StateEntry> firstOf(SortedMap<StateKey, Optional<byte[]>> merged, int bytes) {
+    private static List<StateEntry> firstOf(SortedMap<StateKey, Optional<byte[]>> merged, long bytes) {
         List<StateEntry> entries = new ArrayList<>();
         long read = 0;
         for (Map.Entry<StateKey, Optional<byte[]>> entry : merged.entrySet()) {

@@ -135,6 +135,12 @@ class RecentStateTest {
             part = seen.view.entries(Arrays.copyOf(last, last.length + 1), new byte[] {-1}, 1 + random.nextInt(500));
         }
         assertThat(keys).containsExactlyElementsOf(seen.state.keySet());
+
+        int bytes = 1 + random.nextInt(500);
+        List<StateEntry> first = seen.view.entries(from, new byte[] {-1}, bytes);
+        if (StateView.bytes(first) < bytes) {
+            assertThat(first).as("callers take a short part for the last").hasSameSizeAs(keys);
+        }
     }
 
     private static Optional<ByteBuffer> value(Map<StateKey, byte[]> state, int number) {

@@ -1,5 +1,6 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.state.StateAudit;
 import io.quorate.node.p2p.FailedConnection;
@@ -40,6 +41,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +79,7 @@ public final class SnapshotSync {
     private final Network network;
     private final Supplier<List<PeerId>> peers;
     private final Predicate<PeerId> named;
+    private final Function<PeerId, Optional<PublicKey>> validatorKey;
     private final BlockingQueue<Received> received = new ArrayBlockingQueue<>(RECEIVED);
     private final Semaphore space = new Semaphore(RECEIVED_BYTES);
 
@@ -114,8 +117,15 @@ public final class SnapshotSync {
      *
      * @param peers returns the connected peers that serve snapshots
      * @param named whether the operator named a peer, as a bootnode or reserved. Anybody can create other peers
+     * @param validatorKey returns the key that a peer has proven to hold
      */
-    SnapshotSync(Restoration restoration, Network network, Supplier<List<PeerId>> peers, Predicate<PeerId> named) {
+    SnapshotSync(
+            Restoration restoration,
+            Network network,
+            Supplier<List<PeerId>> peers,
+            Predicate<PeerId> named,
+            Function<PeerId, Optional<PublicKey>> validatorKey) {
+        this.validatorKey = validatorKey;
         this.named = named;
         this.restoration = restoration;
         this.network = network;
@@ -133,7 +143,12 @@ public final class SnapshotSync {
             throws IOException, InterruptedException {
         try (network;
                 Restoration restoration = Restoration.open(genesis, votes, base)) {
-            SnapshotSync sync = new SnapshotSync(restoration, network, () -> servers(network), network::isNamed);
+            SnapshotSync sync = new SnapshotSync(
+                    restoration,
+                    network,
+                    () -> servers(network),
+                    network::isNamed,
+                    peer -> network.peer(peer).flatMap(PeerInfo::validator));
             network.start(sync.new Listener());
             if (sync.run()) {
                 return true;
@@ -292,12 +307,24 @@ public final class SnapshotSync {
             }
             if (best.isPresent()) {
                 servers.clear();
-                servers.addAll(best.get().peers());
+                servers.addAll(serversOf(best.get()));
                 restoration.choose(best.get().offer());
                 return best;
             }
         }
         return Optional.empty();
+    }
+
+    /** Strangers could serve just in time until honest peers have dropped the snapshot, and then as slowly as they like. */
+    private List<PeerId> serversOf(Candidate chosen) {
+        return chosen.peers().stream()
+                .filter(peer -> !named.test(chosen.author())
+                        || named.test(peer)
+                        || validatorKey
+                                .apply(peer)
+                                .flatMap(chosen.offer().set()::indexOf)
+                                .isPresent())
+                .toList();
     }
 
     private boolean isProven(PeerId peer, Offer offer) {

@@ -2,6 +2,7 @@ package io.quorate.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
 import io.quorate.node.snapshot.SnapshotContent.None;
 import io.quorate.node.snapshot.SnapshotContent.Offer;
@@ -19,6 +20,7 @@ import io.quorate.storage.BasePath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,7 @@ class HostilePeersTest {
 
     private boolean honestIsNamed = true;
     private boolean hostileIsNamed;
+    private Optional<PublicKey> hostileKey = Optional.empty();
     private int unansweredQueries;
     private List<PeerId> connected = List.of(HOSTILE, HONEST);
 
@@ -52,7 +55,11 @@ class HostilePeersTest {
         Peers(Restoration restoration, Function<Request, SnapshotContent> hostile) {
             this.hostile = hostile;
             sync = new SnapshotSync(
-                    restoration, this, () -> connected, peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed);
+                    restoration,
+                    this,
+                    () -> connected,
+                    peer -> peer.equals(HONEST) ? honestIsNamed : hostileIsNamed,
+                    peer -> hostileKey.filter(key -> peer.equals(HOSTILE)));
         }
 
         @Override
@@ -104,7 +111,8 @@ class HostilePeersTest {
     }
 
     @Test
-    void thePartsComeFromAllPeersThatOfferTheSnapshot() throws InterruptedException {
+    void thePartsComeFromBootnodesAndValidatorsTogether() throws InterruptedException {
+        hostileKey = Optional.of(offered.set().validators().get(0).key());
         List<Request> ofOnePeer = new ArrayList<>();
         try (BasePath base = BasePath.open(directory);
                 Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
@@ -124,13 +132,15 @@ class HostilePeersTest {
         completesInSpiteOf(request -> part(request, true, List.of()));
     }
 
-    /** It could take minutes to fail. It would be penalized then. */
+    /** It could answer just in time, for hours. */
     @Test
-    void aStrangerIsNotAskedForTheWholeStateBeforeABootnode() throws InterruptedException {
+    void aStrangerIsAskedForNoPartOfASnapshotThatABootnodeOffers() throws InterruptedException {
         try (BasePath base = BasePath.open(directory);
                 Restoration restoration = Restoration.open(sample.genesis(), SnapshotSample.SCHEME, base)) {
-            assertThat(new Peers(restoration, request -> part(request, true, List.of())).sync.run())
-                    .isTrue();
+            Peers peers = new Peers(restoration, request -> {
+                throw new AssertionError("the stranger was asked");
+            });
+            assertThat(peers.sync.run()).isTrue();
         }
         assertThat(penalized).isEmpty();
     }

@@ -13,6 +13,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -50,7 +51,11 @@ public record Transport(
     /** Why listening or connecting failed, for the operator. Strips the system call and error number that epoll puts first. */
     public static String reason(Throwable cause) {
         String message = cause.getMessage();
-        if (message == null) {
+        // Netty adds the address to the message of a cause, also if that has none.
+        if (message == null || message.startsWith("null: ")) {
+            if (cause instanceof NoRouteToHostException) {
+                return "no route to that host";
+            }
             return cause instanceof ClosedChannelException
                     ? "the connection was closed"
                     : cause.getClass().getSimpleName();

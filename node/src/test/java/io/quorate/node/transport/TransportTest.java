@@ -16,6 +16,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.CompletableFuture;
@@ -125,5 +126,7 @@ final class TransportTest {
     void aFailureWithoutAMessageHasAReason() {
         assertThat(Transport.reason(new ClosedChannelException())).isEqualTo("the connection was closed");
         assertThat(Transport.reason(new IllegalStateException())).isEqualTo("IllegalStateException");
+        assertThat(Transport.reason(new NoRouteToHostException("null: /192.0.2.1:30333")))
+                .isEqualTo("no route to that host");
     }
 }

@@ -65,7 +65,8 @@ final class KeyGuard {
         this.outbox = outbox;
         this.effects = effects;
         this.consensus = consensus;
-        this.startup = new StartupGuard(config.doppelgangerCheck(), config.resumed());
+        this.startup = new StartupGuard(
+                config.doppelgangerCheck(), config.resumed(), config.genesis().epochDuration());
         this.histories = new HistoryRelay(peers, outbox);
     }
 

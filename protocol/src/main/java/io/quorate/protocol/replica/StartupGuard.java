@@ -38,6 +38,12 @@ final class StartupGuard {
      */
     private static final int FORGETFUL_TICKS = 120;
 
+    /**
+     * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 40 s. Others
+     * may have joined since, and dial it every 30 s.
+     */
+    private static final int OUTDATED_TICKS = 160;
+
     /** Number of views for which it listens for another node with its key. */
     private static final int VIEWS = 2;
 
@@ -49,6 +55,7 @@ final class StartupGuard {
      */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
+    private final Duration epochDuration;
     private final Map<PublicKey, AnswerProgress> answers = new TreeMap<>();
     private SigningState state = SigningState.ASKING;
     private BlockTime started = BlockTime.EPOCH;
@@ -57,6 +64,8 @@ final class StartupGuard {
     private Round finalizedAtStart = Round.GENESIS;
     private int attempt;
     private int ticks;
+    private Height head = Height.ZERO;
+    private int ticksAtHead;
     private Optional<Integer> quorumAt = Optional.empty();
     /** Whether the journal held anything at the start. */
     private boolean remembers;
@@ -79,7 +88,8 @@ final class StartupGuard {
      * @param check whether it listens for another node with its key before it signs
      * @param resumed whether it signs at once
      */
-    StartupGuard(boolean check, boolean resumed) {
+    StartupGuard(boolean check, boolean resumed, Duration epochDuration) {
+        this.epochDuration = epochDuration;
         this.listens = check;
         if (resumed) {
             state = SigningState.SIGNING;
@@ -195,6 +205,8 @@ final class StartupGuard {
             ticks = 0;
         }
         ticks++;
+        ticksAtHead = consensus.head().height().equals(head) ? ticksAtHead + 1 : 0;
+        head = consensus.head().height();
         if (state == SigningState.LISTENING && !behind) {
             // The first round does not count, since it began before the guard was listening.
             viewsHeard += ticks > 1 && !round.equals(lastRound) ? 1 : 0;
@@ -213,7 +225,7 @@ final class StartupGuard {
 
     /** Checks whether the validator may sign now; true once, when it begins to. */
     boolean tryBegin(ConsensusState consensus, BlockTime now) {
-        if (state == SigningState.ASKING && isToldEnough(consensus)) {
+        if (state == SigningState.ASKING && isToldEnough(consensus, now)) {
             // On a new chain all validators start together, so there is nobody to listen to.
             boolean isNew = headAtStart.number() == 0 && !remembers && !journalIncomplete && !isBehind;
             answeredAt = now;
@@ -249,7 +261,7 @@ final class StartupGuard {
         return answered;
     }
 
-    private boolean isToldEnough(ConsensusState consensus) {
+    private boolean isToldEnough(ConsensusState consensus, BlockTime now) {
         // consensus.md, Before the first vote of a process
         ValidatorSet set = consensus.epoch().set();
         Optional<ValidatorIndex> self = consensus.self();
@@ -260,6 +272,11 @@ final class StartupGuard {
         Signers answered = answered(consensus).with(self.get());
         if (!set.isQuorum(answered)) {
             quorumAt = Optional.empty();
+            return false;
+        }
+        // A founder that has lost its disk is alone in the set of genesis, and would make a second history.
+        boolean over = !consensus.epoch().time().plus(epochDuration).isAfter(now);
+        if (listens && over && set.isQuorum(onlySelf) && ticksAtHead < OUTDATED_TICKS) {
             return false;
         }
         int since = quorumAt.orElse(ticks);

@@ -131,6 +131,27 @@ class DuplicateKeyTest {
                 .allMatch(vote -> vote.round().isAfter(stopped));
     }
 
+    /** It cannot know whether others have joined since. If so, they find it within 30 s. */
+    @Test
+    void aSoleValidatorWhoseEpochIsOverWaitsForBlocksBeforeItMakesItsOwn() {
+        Cluster cluster = new Cluster(Cluster.scenario(8, "1..5ms", 0, 20_000, 1));
+        cluster.node(0).configure(config -> config.withDoppelgangerCheck(true));
+        cluster.runFor(Duration.ofMinutes(1));
+
+        cluster.start(0).runFor(Duration.ofSeconds(35));
+        assertThat(cluster.votes(0)).isEmpty();
+
+        cluster.runUntil(Duration.ofSeconds(10), () -> cluster.height(0) >= 1);
+    }
+
+    @Test
+    void theSoleValidatorOfANewChainDoesNotWait() {
+        Cluster cluster = new Cluster(Cluster.scenario(8, "1..5ms", 0, 20_000, 1));
+        cluster.node(0).configure(config -> config.withDoppelgangerCheck(true));
+
+        cluster.start(0).runUntil(Duration.ofSeconds(2), () -> cluster.height(0) >= 1);
+    }
+
     /** Two of three validators are a quorum, so the view that one of them nullified needs its old vote or a new one. */
     @Test
     void aValidatorMovedWithItsVotesDoesNotStopTheChain() {

@@ -55,6 +55,12 @@ class MixTest {
         assertThat(Simulation.run(RandomMix.of(2, 10)).fingerprint()).isNotEqualTo(one.fingerprint());
     }
 
+    /** A node was moved after it alone had finalized a round. */
+    @Test
+    void aVoteThatAnImportedFloorRefusesIsNoContradiction() {
+        assertThat(Simulation.run(RandomMix.of(9_405_115, 100)).violation()).isEmpty();
+    }
+
     /** A node found evidence while it was cut off, and then its journal rotted. */
     @Test
     void evidenceThatOnlyALostNodeHeldNeedNotSpread() {

@@ -104,7 +104,9 @@ final class ReplicaObserver implements Observer {
 
     @Override
     public void refused(Subject subject, String reason) {
-        world.checker().refused(node.validator(), subject, reason);
+        if (!node.isBarredByImport(subject.round())) {
+            world.checker().refused(node.validator(), subject, reason);
+        }
     }
 
     @Override

@@ -84,6 +84,7 @@ final class SimulatedNode {
     private OptionalInt killDuringStart = OptionalInt.empty();
 
     private boolean lost;
+    private Round importedFloor = Round.GENESIS;
     /** Whether the replica stopped with an error, for good. */
     private boolean halted;
 
@@ -437,7 +438,19 @@ final class SimulatedNode {
     /** Moves the node to an empty disk, into which its exported signing history is imported. */
     void move(Duration down) {
         kill(false, down, "is moved to another disk");
-        replaceDisk(down, "", copyDisk().signatures());
+        DiskCopy exported = copyDisk().signatures();
+        for (SigningJournal.Entry entry : exported.journal()) {
+            if (entry instanceof SigningJournal.Entry.Floor floor
+                    && floor.round().isAfter(importedFloor)) {
+                importedFloor = floor.round();
+            }
+        }
+        replaceDisk(down, "", exported);
+    }
+
+    /** Whether an import forbids signing in a round. Only the old disk may have known that the round is final. */
+    boolean isBarredByImport(Round round) {
+        return !round.isAfter(importedFloor);
     }
 
     private boolean hasProof(Offence offence) {

@@ -175,7 +175,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
                     + " yet. If that lasts, connect this node to one that keeps all blocks";
         }
         if (signing().isStarting()) {
-            return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it";
+            return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it."
+                    + " A validator that is a quorum alone may first wait 70 s for blocks of others that have joined";
         }
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * Limits the time that an event loop spends on what strangers send, since they share it with the votes of validators. In
  * each period of 100 ms, all strangers of the event loop together have a fifth of it. What comes after that is held until
- * the next period, and more is not read: TCP slows the sender down. Bytes are lost only if their connection ends
+ * a later period, and more is not read: TCP slows the sender down. Bytes are lost only if their connection ends
  * meanwhile. Thread-safe.
  */
 final class StrangerTime {

@@ -137,6 +137,7 @@ public final class PeerRateLimiter implements Network {
 
     private synchronized Decision decide(PeerId from, Message message) {
         Allowance allowance = of(from);
+        allowance.left = false;
         Optional<Block> block =
                 message instanceof Message.BlockResponse response ? Optional.of(response.block()) : Optional.empty();
         boolean late = nanoClock.getAsLong() - lateUntil < 0;
@@ -197,7 +198,6 @@ public final class PeerRateLimiter implements Network {
                         .orElse(allowances.keySet().iterator().next()));
             }
         }
-        allowance.left = false;
         return allowance;
     }
 

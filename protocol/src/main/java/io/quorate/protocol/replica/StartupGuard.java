@@ -39,10 +39,10 @@ final class StartupGuard {
     private static final int FORGETFUL_TICKS = 120;
 
     /**
-     * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 40 s. Others
-     * may have joined since, and dial it every 30 s.
+     * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 70 s. Others
+     * may have joined since, and dial it up to 45 s apart.
      */
-    private static final int OUTDATED_TICKS = 160;
+    private static final int OUTDATED_TICKS = 280;
 
     /** Number of views for which it listens for another node with its key. */
     private static final int VIEWS = 2;

@@ -131,14 +131,14 @@ class DuplicateKeyTest {
                 .allMatch(vote -> vote.round().isAfter(stopped));
     }
 
-    /** It cannot know whether others have joined since. If so, they find it within 30 s. */
+    /** It cannot know whether others have joined since. If so, they find it within a minute. */
     @Test
     void aSoleValidatorWhoseEpochIsOverWaitsForBlocksBeforeItMakesItsOwn() {
         Cluster cluster = new Cluster(Cluster.scenario(8, "1..5ms", 0, 20_000, 1));
         cluster.node(0).configure(config -> config.withDoppelgangerCheck(true));
         cluster.runFor(Duration.ofMinutes(1));
 
-        cluster.start(0).runFor(Duration.ofSeconds(35));
+        cluster.start(0).runFor(Duration.ofSeconds(65));
         assertThat(cluster.votes(0)).isEmpty();
 
         cluster.runUntil(Duration.ofSeconds(10), () -> cluster.height(0) >= 1);

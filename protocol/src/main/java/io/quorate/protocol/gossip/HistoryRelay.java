@@ -113,10 +113,11 @@ public final class HistoryRelay {
 
     /** Sends this replica's own response to the validator that asked, or else to the peer that brought the request. */
     public void respond(Message.HistoryResponse response, ValidatorSet set, PeerId route) {
-        towardsAuthor(response, set, Set.of(route)).forEach(peer -> network.send(peer, response));
+        towardsAuthor(response, set, List.of(route)).forEach(peer -> network.send(peer, response));
     }
 
-    private Collection<PeerId> towardsAuthor(Message.HistoryResponse response, ValidatorSet set, Set<PeerId> routes) {
+    private Collection<PeerId> towardsAuthor(
+            Message.HistoryResponse response, ValidatorSet set, Collection<PeerId> routes) {
         List<PeerId> direct = set.indexOf(response.answer().query().validator())
                 .map(index -> peers.allOf(index, set))
                 .orElse(List.of());

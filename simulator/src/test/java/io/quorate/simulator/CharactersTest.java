@@ -80,7 +80,11 @@ class CharactersTest {
                 .isEmpty();
         assertThat(observedBehavior.nodesThat(behavior)).containsExactly(1);
         if (kind == CharacterKind.WRONG_ROOT) {
-            assertThat(observedBehavior.refusals()).allMatch(reason -> reason.contains("state root"));
+            // An epoch's last block is proposed again unchanged. With another root it is refused for its parent first.
+            assertThat(observedBehavior.refusals())
+                    .filteredOn(reason -> !reason.contains("its parent is not"))
+                    .isNotEmpty()
+                    .allMatch(reason -> reason.contains("state root"));
         }
     }
 

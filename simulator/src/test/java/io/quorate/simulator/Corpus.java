@@ -18,7 +18,7 @@ public final class Corpus {
      * journal that is cut too early and a restart that drops messages of the next epoch, and include a network four
      * times slower than Delta.
      */
-    private static final long[] EXTRA = {69, 98, 107, 137, 221, 287};
+    private static final long[] EXTRA = {69, 91, 98, 107, 221, 287};
 
     private Corpus() {}
 

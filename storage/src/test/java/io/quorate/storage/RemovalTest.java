@@ -43,7 +43,7 @@ class RemovalTest {
     }
 
     private static RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.SMALL, StateIndex.NONE);
+        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT, StateIndex.NONE);
     }
 
     @Test
@@ -102,19 +102,16 @@ class RemovalTest {
     @Test
     void removedBlocksFreeTheirDiskSpace() throws IOException {
         int blocks = 2_000;
-        try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store = open(base)) {
-            StoredSamples.Chain chain = new StoredSamples.Chain(1);
-            for (int i = 0; i < blocks; i++) {
-                store.commit(chain.next());
+        try (BasePath base = BasePath.open(directory)) {
+            long before = fill(base, blocks);
+            try (RocksBlockStore store = open(base)) {
+                store.pruneBlocks(new Height(blocks - 100), blocks);
+                store.reclaimSpace();
+                assertThat(store.block(new Height(blocks - 100))).isPresent();
             }
-            long before = dataBytes(base);
-            store.pruneBlocks(new Height(blocks - 100), blocks);
-            store.reclaimSpace();
 
             // Of each five blocks one is the last of its epoch, and stays.
             assertThat(dataBytes(base)).isLessThan(before / 3);
-            assertThat(store.block(new Height(blocks - 100))).isPresent();
         }
     }
 
@@ -124,12 +121,8 @@ class RemovalTest {
     void spaceThatAViewHoldsIsFreedOnceItIsClosed(boolean restart) throws IOException {
         int blocks = 2_000;
         try (BasePath base = BasePath.open(directory)) {
+            long before = fill(base, blocks);
             RocksBlockStore store = open(base);
-            StoredSamples.Chain chain = new StoredSamples.Chain(1);
-            for (int i = 0; i < blocks; i++) {
-                store.commit(chain.next());
-            }
-            long before = dataBytes(base);
             try (var view = store.snapshot()) {
                 store.pruneBlocks(new Height(view.height().number() - 99), blocks);
                 store.reclaimSpace();
@@ -147,14 +140,28 @@ class RemovalTest {
                     later.reclaimSpace();
                     assertThat(newer.height().number()).isGreaterThanOrEqualTo(blocks - 1);
                 }
-
-                assertThat(dataBytes(base)).isLessThan(before / 3);
                 assertThat(later.canReclaimSpace()).isFalse();
             }
+
+            assertThat(dataBytes(base)).isLessThan(before / 3);
         }
     }
 
-    /** Size of the table files and of the log of writes. */
+    /** Commits blocks, closes the store, and returns its size. */
+    private static long fill(BasePath base, int blocks) throws IOException {
+        try (RocksBlockStore store = open(base)) {
+            StoredSamples.Chain chain = new StoredSamples.Chain(1);
+            for (int i = 0; i < blocks; i++) {
+                store.commit(chain.next());
+            }
+        }
+        return dataBytes(base);
+    }
+
+    /**
+     * Size of the table files and of the log of writes. The store must be closed: while RocksDB merges files in the
+     * background, the old ones and the new one are both there.
+     */
     private static long dataBytes(BasePath base) throws IOException {
         try (Stream<Path> files = Files.list(base.database())) {
             return files.filter(file -> file.toString().matches(".*\\.(sst|log)"))

@@ -62,6 +62,9 @@ public final class Replica implements Ingress.Knowledge {
     private static final int TICKS_PER_SECOND = 4;
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
 
+    /** Maximum distance from the head of a block that a stranger serves. Blocks above a gap wait in memory and journal. */
+    static final int STRANGERS_BLOCKS_AHEAD = 4_096;
+
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
     private final Outbox outbox;
@@ -471,7 +474,9 @@ public final class Replica implements Ingress.Knowledge {
             PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) {
         Block body = block.value().block();
         boolean byHeight = catchUp.expects(from, body);
-        if (!byHeight && !fetcher.expects(body.id())) {
+        boolean far = body.height().number() - head().height().number() > STRANGERS_BLOCKS_AHEAD;
+        if (!(byHeight || fetcher.expects(body.id()))
+                || (far && peers.validator(from, set()).isEmpty())) {
             return;
         }
         // The next block may be final only through a far descendant, whose finalization comes with it.

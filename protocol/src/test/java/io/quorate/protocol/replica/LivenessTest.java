@@ -6,16 +6,19 @@ import static io.quorate.protocol.replica.Solo.nullifies;
 import static io.quorate.protocol.replica.Solo.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
@@ -168,6 +171,29 @@ class LivenessTest {
         }
 
         assertThat(one.round().view().number()).isBetween(1_000L, 1_200L);
+    }
+
+    /** Each block names the next one to fetch, so a stranger could serve a whole epoch from its end. */
+    @Test
+    void aStrangerCannotFillAReplicaThatIsBehindWithBlocksFromTheLastOneDown() {
+        int last = Replica.STRANGERS_BLOCKS_AHEAD + 100;
+        List<Block> blocks = new ArrayList<>(List.of(chain.root));
+        for (int view = 1; view <= last; view++) {
+            blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
+        }
+        PeerId stranger = new PeerId("stranger");
+        Solo one = new Solo(chain, 0).start().certify(finalizes(last, last - 1, blocks.get(last)), 1, 2, 3);
+        one.step(new Input.Connected(stranger, Optional.empty()));
+
+        for (int view = last; view > last - 50; view--) {
+            Certificate finalization = chain.certificate(finalizes(view, view - 1, blocks.get(view)), 1, 2, 3);
+            one.from(stranger, new Message.BlockResponse(blocks.get(view), Optional.of(finalization)));
+        }
+        assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isZero();
+        assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
+
+        one.from(1, new Message.BlockResponse(blocks.get(last), Optional.empty()));
+        assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isOne();
     }
 
     /** After a long time without finality, the blocks that it lacks have no finalization of their own. */

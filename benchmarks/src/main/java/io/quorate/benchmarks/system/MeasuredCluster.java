@@ -198,7 +198,7 @@ final class MeasuredCluster {
                 .toList();
     }
 
-    private static String output(Process process) throws IOException, InterruptedException {
+    static String output(Process process) throws IOException, InterruptedException {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException("quorate bench failed: " + output);
@@ -229,6 +229,27 @@ final class MeasuredCluster {
         while (keys < wanted) {
             var unused = load(Duration.ZERO, Duration.ofSeconds(20), "--clients", "600", "--operations", "32");
         }
+    }
+
+    /** Runs a short command, and returns how many milliseconds it took. */
+    double command(String... arguments) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        if (run(List.of(arguments), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
+            throw new IOException("quorate " + String.join(" ", arguments) + " failed");
+        }
+        return (System.nanoTime() - start) / 1e6;
+    }
+
+    /** Stops a validator by SIGTERM, and returns how long that took. */
+    Duration stop(int index) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        // Process.destroy would close its input too, and so end it by --exit-with-parent.
+        validators[index].toHandle().destroy();
+        int status = validators[index].waitFor();
+        if (status != 0) {
+            throw new IOException("a validator ended with status " + status + " after SIGTERM");
+        }
+        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     /** Kills a validator as a crash would. */

@@ -11,7 +11,9 @@ enum Row {
     TRANSACTIONS,
     OPERATIONS,
     LATENCY,
+    COMMANDS,
     MEMORY,
+    STOP,
     RESTART,
     CATCHUP;
 
@@ -42,6 +44,8 @@ enum Row {
             case TRANSACTIONS -> transactions(cluster, effort, sink);
             case OPERATIONS -> operations(cluster, effort, sink);
             case LATENCY -> latency(cluster, effort, sink);
+            case COMMANDS -> commands(cluster, sink);
+            case STOP -> stop(cluster, sink);
             case MEMORY -> memory(cluster, sink);
             case RESTART -> restart(cluster, sink);
             case CATCHUP -> catchUp(cluster, effort, sink);
@@ -92,6 +96,28 @@ enum Row {
         sink.add(
                 "one client until final and durable, median, ms",
                 cluster.load(WARMUP, effort.step()).p50());
+    }
+
+    private static void commands(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
+        String url = cluster.urls().get(0);
+        String name = "benchmark-" + System.nanoTime();
+        var unused = cluster.command("register", name, "--rpc", url);
+        sink.add("quorate status, ms", cluster.command("status", "--rpc", url));
+        sink.add(
+                "quorate vote until final, ms",
+                cluster.command("vote", "--instance", name, "--decision", name, "--value", "yes", "--rpc", url));
+        sink.add("quorate key inspect, ms", cluster.command("key", "inspect", "--alice"));
+    }
+
+    /** From SIGTERM to the end of the process, while clients call it. */
+    private static void stop(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
+        Process load = cluster.bench(cluster.urls(), Duration.ZERO, Duration.ofSeconds(10), "--rate", "500");
+        TimeUnit.SECONDS.sleep(4);
+        sink.add("stop after SIGTERM under load, s", cluster.stop(LAST).toMillis() / 1e3);
+        sink.add("transactions that failed by that stop", (double)
+                Load.of(MeasuredCluster.output(load), Duration.ZERO).lost());
+        cluster.start(LAST);
+        cluster.awaitAnswer(LAST);
     }
 
     private static void memory(MeasuredCluster cluster, Sink sink) throws IOException {

@@ -9,7 +9,6 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,20 +32,11 @@ public final class VotingActivity implements Observer {
      */
     private static final int SILENCE_INTERVALS = 12;
 
-    private static final long ABSENT_NANOS = Duration.ofSeconds(3).toNanos();
-
-    /** A notarize vote that is more views late than this may have waited in a paused process. */
-    private static final int LATE_VIEWS = 16;
-
     private final Function<Epoch, Optional<ValidatorSet>> sets;
     private final long silenceNanos;
     private final long recentNanos;
     private final LongSupplier nanos;
     private final Map<PublicKey, Voter> voters = new ConcurrentSkipListMap<>();
-    /** When each validator last notarized a new block, and when any did. */
-    private final Map<PublicKey, Long> notarized = new ConcurrentSkipListMap<>();
-
-    private volatile long lastNotarized;
 
     /** This node's validator, and those from whose nodes something comes. */
     private volatile Set<PublicKey> reached = Set.of();
@@ -122,17 +112,6 @@ public final class VotingActivity implements Observer {
                 .isPresent();
     }
 
-    /**
-     * Whether each validator of a set has notarized a new block within seconds of the others. Only that vote shows that it
-     * has the blocks before: a validator that is far behind can still finalize and nullify.
-     */
-    public boolean allKeepUp(ValidatorSet set) {
-        long newestNanos = lastNotarized;
-        return set.validators().stream()
-                .map(validator -> notarized.get(validator.key()))
-                .allMatch(at -> at != null && newestNanos - at <= ABSENT_NANOS);
-    }
-
     /** How long a validator has been silent while others voted; empty if it votes, or this node hears no peer or is behind. */
     public Optional<Duration> silence(PublicKey validator) {
         Voter voter = voters.get(validator);
@@ -164,15 +143,8 @@ public final class VotingActivity implements Observer {
     public void heard(Vote vote) {
         Round round = vote.subject().round();
         // One validator's vote in a later round must not make all others seem to have stopped.
-        sets.apply(round.epoch()).filter(set -> set.contains(vote.validator())).ifPresent(set -> {
-            heard(set, round.isAfter(current) ? current : round, vote.validator(), true);
-            if (vote.subject().kind() == VoteKind.NOTARIZE
-                    && round.epoch().equals(current.epoch())
-                    && current.view().number() - round.view().number() <= LATE_VIEWS) {
-                lastNotarized = nanos.getAsLong();
-                notarized.put(set.get(vote.validator()).key(), lastNotarized);
-            }
-        });
+        Round counted = round.isAfter(current) ? current : round;
+        sets.apply(round.epoch()).ifPresent(set -> heard(set, counted, vote.validator(), true));
     }
 
     @Override
@@ -201,7 +173,6 @@ public final class VotingActivity implements Observer {
                                     : new Voter(known.voted(), now, known.direct())));
             if (voters.size() > set.size()) {
                 voters.keySet().removeIf(key -> set.indexOf(key).isEmpty());
-                notarized.keySet().retainAll(voters.keySet());
             }
         }
         // A validator that has voted in the newest round is not overtaken, whatever older votes of it still come.

@@ -19,6 +19,7 @@ import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.Levels;
 import io.quorate.node.observe.LogObserver;
+import io.quorate.node.observe.NotarizingActivity;
 import io.quorate.node.observe.Observers;
 import io.quorate.node.observe.PeerLog;
 import io.quorate.node.observe.PeerSummary;
@@ -117,6 +118,7 @@ final class Wiring {
 
     final ValidatorNames names;
     final VotingActivity votingActivity;
+    private final NotarizingActivity notarizing;
     final LeaderClocks leaderClocks;
     private final ClockLog clockLog;
     final RecentObserver recent = new RecentObserver(System::nanoTime, InstantSource.system());
@@ -154,6 +156,7 @@ final class Wiring {
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
         this.votingActivity = new VotingActivity(names::set, genesis.blockInterval(), System::nanoTime);
+        this.notarizing = new NotarizingActivity(names::set, System::nanoTime);
         this.leaderClocks = new LeaderClocks(names::set, keys.validator()::holds, InstantSource.system());
         this.clockLog = new ClockLog(names, System::nanoTime);
         this.instruments = resources.add(new Instrumentation(names, base.root()));
@@ -232,7 +235,13 @@ final class Wiring {
                 store.head().isPresent());
         TimerQueue timers = new TimerQueue(System::nanoTime);
         Observer observer = new Observers(
-                List.of(instruments.observer(), new LogObserver(names), recent, votingActivity, leaderClocks),
+                List.of(
+                        instruments.observer(),
+                        new LogObserver(names),
+                        recent,
+                        votingActivity,
+                        notarizing,
+                        leaderClocks),
                 List.of(certified, transactionIntake, backlog, finalityWaiters, new HaltObserver(halted)));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, MEMPOOL)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
@@ -428,7 +437,7 @@ final class Wiring {
     /** Strangers can cause many blocks in a short outage. They must not get those pruned that the validator will need. */
     private Duration keptForAbsentValidators(ReplicaSnapshot snapshot) {
         boolean allThere = snapshot.self().isEmpty()
-                || votingActivity.allKeepUp(snapshot.epoch().set());
+                || notarizing.allKeepUp(snapshot.epoch().set());
         return allThere || diskReserve.isReached() ? Duration.ZERO : keptWhenIdle;
     }
 

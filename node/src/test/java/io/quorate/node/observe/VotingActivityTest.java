@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.PeerId;
@@ -13,7 +12,6 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.Collections;
@@ -61,32 +59,6 @@ class VotingActivityTest {
 
         vote(Round.of(1, 20), 3);
         assertThat(silence(3)).isEmpty();
-    }
-
-    private void notarize(long view, int... voters) {
-        vote(Round.of(1, view));
-        Subject subject = Subject.notarize(
-                Round.of(1, view), new View(0), EmptyBlocks.at(1).id());
-        for (int voter : voters) {
-            activity.counted(new Vote(subject, new ValidatorIndex(voter), SIGNATURE));
-        }
-    }
-
-    @Test
-    void onlyNotarizingNewBlocksShowsThatAValidatorKeepsUp() {
-        assertThat(activity.allKeepUp(set)).as("nobody was heard yet").isFalse();
-        notarize(1, 0, 1, 2, 3);
-        notarize(2, 0, 1, 2);
-        assertThat(activity.allKeepUp(set)).isTrue();
-
-        pass(Duration.ofSeconds(4));
-        notarize(100, 0, 1, 2);
-        notarize(2, 3);
-        vote(Round.of(1, 100), 3);
-        assertThat(activity.allKeepUp(set)).isFalse();
-
-        notarize(100, 3);
-        assertThat(activity.allKeepUp(set)).isTrue();
     }
 
     @Test

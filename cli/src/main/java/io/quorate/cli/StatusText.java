@@ -91,8 +91,8 @@ record StatusText(String url, JsonNode all) {
     }
 
     /** A validator's entry in a list of {@code consensus.health}. */
-    private Optional<JsonNode> listed(String list, JsonNode validator) {
-        return StreamSupport.stream(all.path("health").path(list).spliterator(), false)
+    static Optional<JsonNode> listed(JsonNode health, String list, JsonNode validator) {
+        return StreamSupport.stream(health.path(list).spliterator(), false)
                 .filter(entry -> entry.path("index").equals(validator.path("index")))
                 .findFirst();
     }
@@ -100,17 +100,18 @@ record StatusText(String url, JsonNode all) {
     /** Whether a validator is connected, and whether it votes. */
     private String activity(JsonNode validator) {
         // The votes that a node gets while it is behind are old ones.
-        if (Stream.of(Progress.STOPPED, Progress.LEFT_BEHIND, Progress.BEHIND, Progress.CATCHING_UP)
-                .anyMatch(this::is)) {
+        if (is(Progress.STOPPED)
+                || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
             return "this node cannot tell what it does now";
         }
-        if (listed("wrongKey", validator).isPresent()) {
+        JsonNode health = all.path("health");
+        if (listed(health, "wrongKey", validator).isPresent()) {
             return "runs, but not with the key that the chain names for it";
         }
-        if (listed("notConnected", validator).isPresent()) {
+        if (listed(health, "notConnected", validator).isPresent()) {
             return "nothing comes from a node with its key";
         }
-        Optional<JsonNode> silent = listed("notVoting", validator);
+        Optional<JsonNode> silent = listed(health, "notVoting", validator);
         if (silent.isPresent()) {
             return "connected, but has not voted for " + seconds(silent.get().path("silentMillis"));
         }

@@ -139,7 +139,7 @@ final class TopCommand implements Callable<Integer> {
     }
 
     private static boolean hasWrongKey(JsonNode validator, JsonNode health) {
-        return health.path("wrongKey").findValues("index").contains(validator.path("index"));
+        return StatusText.listed(health, "wrongKey", validator).isPresent();
     }
 
     private static String rate(Reading before, Reading now) {

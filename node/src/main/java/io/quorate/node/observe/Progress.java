@@ -18,7 +18,7 @@ public enum Progress {
     STOPPED;
 
     /** Whether peers have blocks that this node lacks. */
-    boolean isBehind() {
+    public boolean isBehind() {
         return this == CATCHING_UP || this == BEHIND || this == LEFT_BEHIND;
     }
 }

@@ -122,13 +122,13 @@ final class PeerTable {
      */
     Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
         // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
-        return lackOfSlot(peer, inbound, hello, remote)
+        return refusalBySlots(peer, inbound, hello, remote)
                 .or(() -> find(peer)
                         .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())
                         .map(PeerConnection::refusalOfTwin));
     }
 
-    private Optional<Refusal> lackOfSlot(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+    private Optional<Refusal> refusalBySlots(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
         PeerConnection existing = open.get(peer);
         if (existing != null && !isPreferred(peer, inbound, hello, existing)) {
             return Optional.of(new Refusal(Refusal.Cause.DUPLICATE, "already connected"));

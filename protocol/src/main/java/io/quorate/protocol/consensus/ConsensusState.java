@@ -3,6 +3,7 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
@@ -48,6 +49,11 @@ public final class ConsensusState {
 
     public EpochStart epoch() {
         return epoch.start();
+    }
+
+    /** Whether a block with this time would be the last of the current epoch. */
+    public boolean endsEpoch(BlockTime time) {
+        return epoch.isLastAt(time);
     }
 
     /** The certificate with which this replica entered the current view. */

@@ -65,8 +65,7 @@ final class KeyGuard {
         this.outbox = outbox;
         this.effects = effects;
         this.consensus = consensus;
-        this.startup = new StartupGuard(
-                config.doppelgangerCheck(), config.resumed(), config.genesis().epochDuration());
+        this.startup = new StartupGuard(config.doppelgangerCheck(), config.resumed());
         this.histories = new HistoryRelay(peers, outbox);
     }
 

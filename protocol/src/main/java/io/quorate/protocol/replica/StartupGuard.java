@@ -55,7 +55,6 @@ final class StartupGuard {
      */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
-    private final Duration epochDuration;
     private final Map<PublicKey, AnswerProgress> answers = new TreeMap<>();
     private SigningState state = SigningState.ASKING;
     private BlockTime started = BlockTime.EPOCH;
@@ -88,8 +87,7 @@ final class StartupGuard {
      * @param check whether it listens for another node with its key before it signs
      * @param resumed whether it signs at once
      */
-    StartupGuard(boolean check, boolean resumed, Duration epochDuration) {
-        this.epochDuration = epochDuration;
+    StartupGuard(boolean check, boolean resumed) {
         this.listens = check;
         if (resumed) {
             state = SigningState.SIGNING;
@@ -275,8 +273,7 @@ final class StartupGuard {
             return false;
         }
         // A founder that has lost its disk is alone in the set of genesis, and would make a second history.
-        boolean over = !consensus.epoch().time().plus(epochDuration).isAfter(now);
-        if (listens && over && set.isQuorum(onlySelf) && ticksAtHead < OUTDATED_TICKS) {
+        if (listens && consensus.endsEpoch(now) && set.isQuorum(onlySelf) && ticksAtHead < OUTDATED_TICKS) {
             return false;
         }
         int since = quorumAt.orElse(ticks);

@@ -54,7 +54,7 @@ class BasePathTest {
             assertThatThrownBy(() -> BasePath.open(directory))
                     .isInstanceOf(StorageException.class)
                     .hasMessage("base path " + directory + " is in use by another process (pid " + child.pid()
-                            + "): stop it or choose another --base-path");
+                            + "): stop that process first. Two nodes need two base paths");
         }
         // the lock is released when the process dies
         BasePath.open(directory).close();

@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Anybody on the local network can send anything. So a record that is found passes the same checks and limits as one
  * from a peer, and all of the local network counts as one peer. Nothing else is kept. A thread of its own reads at most 200
- * packets a second, and the system drops the others.
+ * packets a second, and the system drops the others. JmDNS is not used, because it keeps all that it hears.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a packet that is not sent is like one that is lost
 public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPacket> implements AutoCloseable {

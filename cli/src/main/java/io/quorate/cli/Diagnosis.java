@@ -118,7 +118,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (!health.path("wrongKey").isEmpty()) {
             steps.add("ask " + names(health.path("wrongKey"))
-                    + " the same question (--rpc); if its key is lost, see docs/recovery.md");
+                    + " the same question (--rpc); if its key is lost, see docs/lost-key.md");
         }
         String missing = missing();
         boolean isExplained = !steps.isEmpty() && missing.isEmpty() && !hasQuorum();

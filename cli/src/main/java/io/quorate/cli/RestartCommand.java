@@ -27,14 +27,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code quorate restart}: recovery.md, More than a third is lost for good. */
+/** {@code quorate restart}: chain-restart.md, More than a third is lost for good. */
 @Command(
         name = "restart",
         header = "Restart a chain that has lost its quorum for good.",
         synopsisSubcommandLabel = "COMMAND",
         description =
                 "%nMakes a new chain with other validators from the last final state of the old one. This is the last"
-                        + " resort: read docs/recovery.md first.%n",
+                        + " resort: read docs/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
 record RestartCommand(Terminal terminal) {
     static final String PLAN =

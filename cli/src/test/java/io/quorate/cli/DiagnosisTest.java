@@ -65,7 +65,7 @@ class DiagnosisTest {
 
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines().get(0)).contains("lacks the key");
-        assertThat(diagnosis().advice()).contains("A key is lost").doesNotContain("start bob");
+        assertThat(diagnosis().advice()).contains("docs/lost-key.md").doesNotContain("start bob");
 
         health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
         lose("charlie", 100);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** recovery.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
+/** chain-restart.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
 class RestartCommandTest {
     private static final String BOB = validator(DevelopmentKeys.BOB);
 

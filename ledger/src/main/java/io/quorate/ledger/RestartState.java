@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Computes the first state of a restarted chain from the last state of the old one: see recovery.md, What a restart keeps.
+ * Computes the first state of a restarted chain from the last state of the old one: see chain-restart.md, What a restart keeps.
  * Apply {@link #begin} to an empty state, then {@link #inherit} for all old entries, in parts of any size. {@link
  * DerivedEntries} completes the result. Stateless and thread-safe.
  */

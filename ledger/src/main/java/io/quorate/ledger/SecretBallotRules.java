@@ -109,7 +109,7 @@ final class SecretBallotRules {
         if (ballot.reveal().isPresent()) {
             throw FailureCode.ALREADY_VOTED.because(instance + " has revealed its vote already");
         }
-        // recovery.md, What a restart keeps: a commitment from before the restart names the old chain
+        // chain-restart.md, What a restart keeps: a commitment from before the restart names the old chain
         if (Stream.concat(Stream.of(context.rules().chain()), context.rules().oldChain().stream())
                 .map(chain ->
                         Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce()))

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** recovery.md, What a restart keeps. */
+/** chain-restart.md, What a restart keeps. */
 class RestartStateTest {
     private static final ChainId NEW = new ChainId(Sha256.hash(new byte[] {9}));
 

@@ -7,6 +7,7 @@ import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Walks through recovery.md with four validators that have secret keys. It takes minutes, so it runs only on demand:
- * {@code -Drecovery=true}.
+ * Walks through the pages on recovery with four validators that have secret keys. It takes minutes, so it runs only on
+ * demand: {@code -Drecovery=true}.
  */
 @EnabledIfSystemProperty(named = "recovery", matches = "true", disabledReason = "run with -Drecovery=true")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -32,7 +33,10 @@ class RecoveryTest {
     private static final Pattern CALL =
             Pattern.compile("(validator|diagnose|kv|register|vote|open|commit|reveal|receipt)\\b.*");
 
-    /** The blocks of the page, in order. */
+    private static final List<String> PAGES =
+            List.of("recovery.md", "lost-disk.md", "lost-key.md", "lost-machines.md", "chain-restart.md");
+
+    /** The blocks of the pages, in order. */
     private enum Step {
         BACK_UP,
         RESTORE,
@@ -113,7 +117,7 @@ class RecoveryTest {
         Await.until(
                 "the wrong key to be noticed",
                 all::toString,
-                () -> four.run(diagnose).out().contains("A key is lost"));
+                () -> four.run(diagnose).out().contains("docs/lost-key.md"));
         four.follow(Step.LEAVE);
         awaitValidators(3);
         four.follow(Step.JOIN);
@@ -195,7 +199,10 @@ class RecoveryTest {
     }
 
     private static List<String> lines(Step step) throws IOException {
-        List<String> blocks = Document.of("recovery.md").blocks("sh");
+        List<String> blocks = new ArrayList<>();
+        for (String page : PAGES) {
+            blocks.addAll(Document.of(page).blocks("sh"));
+        }
         assertThat(blocks).hasSameSizeAs(Step.values());
         return blocks.get(List.of(Step.values()).indexOf(step)).lines().toList();
     }

@@ -56,7 +56,7 @@ import java.util.List;
  *     weights                 weights of instances whose key has no stake account, up to 10,000 (1 each), each
  *       key                   hexadecimal, Ed25519 or an address; no two alike, and none that has stake
  *       weight                1 to 2^60; all together at most 2^60
- *   restart                   only for a chain that begins with the state of another (recovery.md)
+ *   restart                   only for a chain that begins with the state of another (chain-restart.md)
  *     chain                   hexadecimal, the id of the old chain
  *     height, block           the height and the hexadecimal id of its last block
  *     stateRoot               hexadecimal, the root of the new chain's first state

@@ -20,7 +20,7 @@ public final class KeyCheck {
     /** What the operator of such a validator has to do. */
     public static final String ADVICE =
             "restore the keystore from a backup made after the last key rotation; without one, leave and join again:"
-                    + " see docs/recovery.md, A key is lost";
+                    + " see docs/lost-key.md";
 
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 

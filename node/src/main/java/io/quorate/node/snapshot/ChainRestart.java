@@ -30,7 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Restarts a chain from a snapshot with other validators: see recovery.md, More than a third is lost for good. It trusts
+ * Restarts a chain from a snapshot with other validators: see chain-restart.md, More than a third is lost for good. It trusts
  * only the old genesis. All work happens in a scratch directory, and one rename gives the result to a base path. So a
  * crash leaves the base path without a store or with a whole one. Makes one plan or one store. Not thread-safe.
  */

@@ -53,7 +53,7 @@ class KeyCheckTest {
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
             assertThat(eve.lacked()).contains(DevelopmentKeys.ALICE.validator().publicKey());
             assertThat(log.lines())
-                    .filteredOn(line -> line.contains("A key is lost"))
+                    .filteredOn(line -> line.contains("docs/lost-key.md"))
                     .hasSize(1);
         }
         registered = DevelopmentKeys.FERDIE;

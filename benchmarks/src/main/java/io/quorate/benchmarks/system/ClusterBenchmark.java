@@ -71,9 +71,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         String machine = Figures.machine();
         for (String chain : chains) {
-            clusters.add(MeasuredCluster.of(build, chain));
+            clusters.add(MeasuredCluster.of(build, build, chain));
             if (against.isPresent()) {
-                clusters.add(MeasuredCluster.of(against.get(), chain));
+                clusters.add(MeasuredCluster.of(against.get(), build, chain));
             }
         }
         Figures figures =

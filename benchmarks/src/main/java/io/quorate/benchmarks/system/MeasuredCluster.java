@@ -46,6 +46,7 @@ final class MeasuredCluster {
     double highestRate;
 
     private final Path build;
+    private final Path generator;
     private final String chain;
     private final TemporaryDirectory directory;
     private final List<Integer> ports = new ArrayList<>();
@@ -54,8 +55,9 @@ final class MeasuredCluster {
     private long keys;
     private boolean closed;
 
-    private MeasuredCluster(Path build, String chain) throws IOException {
+    private MeasuredCluster(Path build, Path generator, String chain) throws IOException {
         this.build = build;
+        this.generator = generator;
         this.chain = chain;
         this.directory = TemporaryDirectory.create();
     }
@@ -63,10 +65,11 @@ final class MeasuredCluster {
     /**
      * The cluster of a source tree, which is built first if need be. No validator runs yet.
      *
+     * @param generator the source tree whose {@code quorate bench} makes the load
      * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave
      */
-    static MeasuredCluster of(Path build, String chain) throws IOException, InterruptedException {
-        MeasuredCluster cluster = new MeasuredCluster(build, chain);
+    static MeasuredCluster of(Path build, Path generator, String chain) throws IOException, InterruptedException {
+        MeasuredCluster cluster = new MeasuredCluster(build, generator, chain);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "benchmark-stop"));
         if (cluster.run(List.of("--version"), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
             throw new IOException(build + " is no source tree that can be built");
@@ -116,8 +119,9 @@ final class MeasuredCluster {
         if (closed) {
             throw new IOException("the benchmark is being stopped");
         }
+        Path tree = arguments.get(0).equals("bench") ? generator : build;
         List<String> command =
-                new ArrayList<>(List.of(build.resolve("scripts/quorate").toString()));
+                new ArrayList<>(List.of(tree.resolve("scripts/quorate").toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output);
         builder.redirectError(arguments.get(0).equals("node") ? output : ProcessBuilder.Redirect.INHERIT);

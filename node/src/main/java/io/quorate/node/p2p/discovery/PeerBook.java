@@ -321,6 +321,8 @@ public final class PeerBook {
         List<PublicKey> missing = new ArrayList<>(validatorKeys);
         missing.removeIf(
                 key -> validators.containsKey(key) || connected.contains(key) || self.equals(Optional.of(key)));
+        // The order of a set differs between processes, and the same seed must choose the same keys.
+        Collections.sort(missing);
         Collections.shuffle(missing, random);
         return missing.stream().limit(count).map(PeerBook::target).toList();
     }

@@ -181,7 +181,7 @@ public final class BasePath implements AutoCloseable {
             FileLock lock = tryLock(lockFile);
             if (lock == null) {
                 throw new StorageException("base path " + root + " is in use by another process (pid " + owner(lockFile)
-                        + "): stop that process first. Two nodes need two base paths");
+                        + "): stop it first. For a second node, choose another --base-path");
             }
             String pid = ProcessHandle.current().pid() + "\n";
             lockFile.truncate(0);

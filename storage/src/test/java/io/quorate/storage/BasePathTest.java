@@ -54,7 +54,7 @@ class BasePathTest {
             assertThatThrownBy(() -> BasePath.open(directory))
                     .isInstanceOf(StorageException.class)
                     .hasMessage("base path " + directory + " is in use by another process (pid " + child.pid()
-                            + "): stop that process first. Two nodes need two base paths");
+                            + "): stop it first. For a second node, choose another --base-path");
         }
         // the lock is released when the process dies
         BasePath.open(directory).close();

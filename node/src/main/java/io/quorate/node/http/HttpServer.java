@@ -2,7 +2,6 @@ package io.quorate.node.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -21,6 +20,7 @@ import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -41,6 +41,9 @@ public final class HttpServer implements AutoCloseable {
      * thirty times their length. So reads are short.
      */
     private static final int READ_BYTES = 2_048;
+
+    /** Time for a caller on another machine to read its last answer after the connection has ended. */
+    private static final Duration LINGER = Duration.ofSeconds(10);
 
     /** Without a limit the kernel holds megabytes for each caller that does not read. Linux doubles this number. */
     private static final int SEND_BUFFER_BYTES = 128 << 10;
@@ -147,10 +150,6 @@ public final class HttpServer implements AutoCloseable {
         return new Listening(server, listeners, address);
     }
 
-    private static void close(Channel channel) {
-        var unused = channel.close();
-    }
-
     private ChannelInitializer<SocketChannel> initializer() {
         return new ChannelInitializer<>() {
             @Override
@@ -158,9 +157,9 @@ public final class HttpServer implements AutoCloseable {
                 // The address is null if the client has disconnected already.
                 Optional<SlotPool.Slot> slot = Optional.ofNullable(channel.remoteAddress())
                         .map(address -> Origin.of(address.getAddress()))
-                        .flatMap(from -> slots.take(from, () -> close(channel)));
+                        .flatMap(from -> slots.take(from, () -> LingeringClose.closeNow(channel)));
                 if (slot.isEmpty()) {
-                    close(channel);
+                    var unused = channel.close();
                     return;
                 }
                 var unused =
@@ -172,6 +171,9 @@ public final class HttpServer implements AutoCloseable {
                         .setHeadersFactory(new FewHeaders())
                         .setTrailersFactory(new FewHeaders())
                         .setMaxChunkSize(CHUNK_BYTES);
+                if (!slot.get().from().equals(Origin.LOOPBACK)) {
+                    channel.pipeline().addLast(new LingeringClose(LINGER));
+                }
                 channel.pipeline()
                         .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))

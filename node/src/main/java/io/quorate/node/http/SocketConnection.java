@@ -388,7 +388,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private void reset() {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            end();
+            LingeringClose.closeNow(channel);
         }
     }
 

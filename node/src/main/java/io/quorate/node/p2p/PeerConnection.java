@@ -2,8 +2,8 @@ package io.quorate.node.p2p;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
@@ -45,7 +45,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private static final int FLUSH_BYTES = 64 * 1024;
     /** Bytes to write before other peers of the event loop have their turn. */
     private static final int TURN_BYTES = 1024 * 1024;
-    /** Time for the peer to close a replaced connection, after it has sent everything. */
+    /** Time for the peer to close a refused or replaced connection, after it has sent everything. */
     private static final int CLOSE_DELAY_MS = 1_000;
     /**
      * Burst of frames that carry no message. An honest peer sends one every few seconds, and forwards some records when
@@ -105,6 +105,14 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 environment.partial(),
                 this::isStranger,
                 task -> channel.eventLoop().execute(task));
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        if (isStranger() && channel.isActive()) {
+            // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        }
     }
 
     /** Whether the peer is neither a validator of the current set nor reserved. */
@@ -222,9 +230,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     void refuse(Refusal refusal) {
         closing = true;
         channel.eventLoop().execute(() -> {
-            channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()))
-                    .addListener(ChannelFutureListener.CLOSE);
-            closeSoon(); // even if the peer does not read the refusal
+            channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, refusal.encode()));
+            // The peer closes when it has read the refusal. A reset right now could overtake that.
+            closeSoon();
         });
     }
 

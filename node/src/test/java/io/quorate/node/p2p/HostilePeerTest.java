@@ -148,6 +148,17 @@ class HostilePeerTest {
         }
     }
 
+    /** After a plain close, the kernel would keep all that the peer has not read, for minutes and outside every limit. */
+    @Test
+    void theConnectionOfAStrangerEndsWithAReset() throws IOException {
+        try (TestPeer alice = TestPeer.start(1);
+                RawPeer stranger = new RawPeer(9, alice.socket()).handshake()) {
+            stranger.send(FrameKind.REFUSE, new Refusal(Refusal.Cause.OTHER, "leaving").encode());
+
+            assertThat(stranger.isReset()).isTrue();
+        }
+    }
+
     private static void flood(RawPeer peer, FrameKind kind, byte[] content) {
         try {
             for (int i = 0; i < 100_000; i++) {

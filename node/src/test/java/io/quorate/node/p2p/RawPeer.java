@@ -12,8 +12,10 @@ import io.quorate.protocol.types.PeerId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -33,18 +35,20 @@ final class RawPeer implements AutoCloseable {
     private static final int TIMEOUT_MS = 30_000;
 
     private final NodeKey key;
+    private final Socket tcp = new Socket();
     private final SSLSocket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
 
     RawPeer(int number, InetSocketAddress to) throws IOException {
         this.key = TestPeer.key(number);
-        this.socket =
-                (SSLSocket) context(NodeCertificate.of(key)).getSocketFactory().createSocket();
+        tcp.setReceiveBufferSize(64 * 1024);
+        tcp.connect(to, TIMEOUT_MS);
+        this.socket = (SSLSocket) context(NodeCertificate.of(key))
+                .getSocketFactory()
+                .createSocket(tcp, to.getHostString(), to.getPort(), true);
         socket.setEnabledProtocols(new String[] {Tls.VERSION});
         socket.setSoTimeout(TIMEOUT_MS);
-        socket.setReceiveBufferSize(64 * 1024);
-        socket.connect(to, TIMEOUT_MS);
         socket.startHandshake();
         this.in = new DataInputStream(socket.getInputStream());
         this.out = new DataOutputStream(socket.getOutputStream());
@@ -97,6 +101,16 @@ final class RawPeer implements AutoCloseable {
             throw new AssertionError("the node did not close the connection", e);
         } catch (IOException e) {
             return last;
+        }
+    }
+
+    /** Reads past TLS until the connection ends, and tells whether it ended with a TCP reset. */
+    boolean isReset() throws IOException {
+        try {
+            tcp.getInputStream().transferTo(OutputStream.nullOutputStream());
+            return false;
+        } catch (SocketException e) {
+            return true;
         }
     }
 

@@ -275,12 +275,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         keepAlive &= !draining.getAsBoolean();
         var unused = context.writeAndFlush(response(answer, keepAlive)).addListener(written -> {
             answer.finished().run();
-            slot.use(false);
             if (!written.isSuccess() || !keepAlive) {
                 close(context);
                 return;
             }
             state = State.IDLE;
+            slot.use(false);
             setDeadline(context, limits.idle());
             context.channel().config().setAutoRead(true);
         });

@@ -2,12 +2,14 @@ package io.quorate.node.http;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -45,8 +47,8 @@ public final class HttpServer implements AutoCloseable {
     /** Time for a caller on another machine to read its last answer after the connection has ended. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
-    /** Without a limit the kernel holds megabytes for each caller that does not read. Linux doubles this number. */
-    private static final int SEND_BUFFER_BYTES = 128 << 10;
+    /** Without a limit the kernel holds megabytes for each connection, in each direction. Linux doubles this number. */
+    private static final int SOCKET_BUFFER_BYTES = 128 << 10;
 
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -116,8 +118,9 @@ public final class HttpServer implements AutoCloseable {
                 .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
+                .childOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
                 // No pool: see DirectWrites.
                 .childOption(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
@@ -172,7 +175,7 @@ public final class HttpServer implements AutoCloseable {
                         .setTrailersFactory(new FewHeaders())
                         .setMaxChunkSize(CHUNK_BYTES);
                 if (!slot.get().from().equals(Origin.LOOPBACK)) {
-                    channel.pipeline().addLast(new LingeringClose(LINGER));
+                    channel.pipeline().addLast(new LingeringClose(LINGER, slot.get()::end));
                 }
                 channel.pipeline()
                         .addLast(new DirectWrites())
@@ -186,7 +189,9 @@ public final class HttpServer implements AutoCloseable {
     /** Closes every connection and stops the threads. Returns within 2 s. */
     @Override
     public void close() {
-        connections.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
+        ChannelGroupFuture closed = connections.newCloseFuture();
+        connections.stream().filter(Channel::isOpen).forEach(LingeringClose::closePlainly);
+        closed.awaitUninterruptibly(1, TimeUnit.SECONDS);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.node.http;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,21 +16,24 @@ import java.util.concurrent.TimeUnit;
  * Limits how long the kernel keeps the answers of a closed connection. After a plain close it keeps them for minutes if the
  * caller does not read, and no limit on connections counts that socket any more.
  *
- * <p>So a connection that has sent much is closed in two steps. First its output ends, and it keeps its slot while the caller
- * reads. Then it is reset, which drops the rest.
+ * <p>So a connection is closed in two steps. First its output ends, and the later handlers see it as inactive. It keeps its
+ * slot while the caller reads. Then it is reset, which drops the rest.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the connection is closed in any case
 final class LingeringClose extends ChannelDuplexHandler {
-    /** A connection that has sent no more than this leaves little in the kernel, and is closed plainly. */
-    static final int PLAIN_BYTES = 4_096;
-
     private final Duration linger;
-    private long written;
+    private final Runnable onEnded;
     private boolean lingering;
 
-    /** @param linger time for the caller to read the rest */
-    LingeringClose(Duration linger) {
+    /**
+     * Creates the first handler of a connection.
+     *
+     * @param linger time for the caller to read the rest
+     * @param onEnded called when that time begins
+     */
+    LingeringClose(Duration linger, Runnable onEnded) {
         this.linger = linger;
+        this.onEnded = onEnded;
     }
 
     /** Closes a channel without lingering. Any thread. */
@@ -40,17 +42,21 @@ final class LingeringClose extends ChannelDuplexHandler {
         (context == null ? channel : context).close();
     }
 
-    @Override
-    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        if (written <= PLAIN_BYTES && message instanceof ByteBuf bytes) {
-            written += bytes.readableBytes();
-            if (written > PLAIN_BYTES && context.channel().isActive()) {
-                context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-                // Else Netty would reset the connection of a caller that only ends its output.
-                context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    /** Closes a channel at once, and lets the kernel send the rest. For a server that stops. Any thread. */
+    static void closePlainly(Channel channel) {
+        channel.eventLoop().execute(() -> {
+            if (channel.isActive()) {
+                channel.config().setOption(ChannelOption.SO_LINGER, -1);
             }
-        }
-        context.write(message, promise);
+            closeNow(channel);
+        });
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        context.channel().config().setOption(ChannelOption.SO_LINGER, 0);
+        // Else Netty would reset the connection of a caller that only ends its output.
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     }
 
     @Override
@@ -73,16 +79,26 @@ final class LingeringClose extends ChannelDuplexHandler {
     }
 
     @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (!lingering) {
+            context.fireChannelInactive();
+        }
+    }
+
+    @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         SocketChannel channel = (SocketChannel) context.channel();
-        if (written <= PLAIN_BYTES || !channel.isActive()) {
+        if (!channel.isActive()) {
             context.close(promise);
             return;
         }
         channel.closeFuture().addListener(closed -> promise.trySuccess());
         if (!lingering) {
             lingering = true;
+            onEnded.run();
             channel.shutdownOutput();
+            // Later, as after a plain close: a handler may be in the middle of a read.
+            context.executor().execute(context::fireChannelInactive);
             Future<?> reset =
                     context.executor().schedule(() -> context.close(), linger.toMillis(), TimeUnit.MILLISECONDS);
             channel.closeFuture().addListener(closed -> reset.cancel(false));

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  *   <li>else an idle one of the client's own host. If it has none, the request fails.
  * </ul>
  *
- * <p>Of the candidates it takes the one that has been idle longest, or else the one in use longest. Clients on this
- * machine have a tenth of the slots to themselves, whatever others need.
+ * <p>Of the candidates it takes the one that ended first, or the one idle longest, or else the one in use longest.
+ * Clients on this machine have a tenth of the slots to themselves, whatever others need.
  */
 public final class SlotPool {
     /** Clients on this machine have this part of the slots to themselves. */
@@ -50,6 +50,7 @@ public final class SlotPool {
         private final Origin from;
         private final Runnable close;
         private boolean inUse;
+        private boolean ended;
         private long since = nanos.getAsLong();
 
         private Slot(Origin from, Runnable close) {
@@ -65,8 +66,16 @@ public final class SlotPool {
         /** Marks the slot as in use or idle from now on. */
         public void use(boolean now) {
             synchronized (SlotPool.this) {
-                inUse = now;
+                inUse = now && !ended;
                 since = nanos.getAsLong();
+            }
+        }
+
+        /** Marks the slot as one whose resource will never be used again, but is not free yet. */
+        void end() {
+            synchronized (SlotPool.this) {
+                ended = true;
+                use(false);
             }
         }
 
@@ -144,6 +153,8 @@ public final class SlotPool {
     private Optional<Slot> longest(List<Slot> candidates) {
         long now = nanos.getAsLong();
         return candidates.stream()
-                .min(Comparator.comparing((Slot slot) -> slot.inUse).thenComparing(slot -> slot.since - now));
+                .min(Comparator.comparing((Slot slot) -> !slot.ended)
+                        .thenComparing(slot -> slot.inUse)
+                        .thenComparing(slot -> slot.since - now));
     }
 }

@@ -371,8 +371,11 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
                     ? new CloseWebSocketFrame(status, shown)
                     : new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE);
             // A client that does not read the close frame within 1 s is reset.
-            var unused = channel.writeAndFlush(frame).addListener(sent -> end());
-            var unusedToo = channel.eventLoop().schedule(this::reset, 1, TimeUnit.SECONDS);
+            ScheduledFuture<?> reset = channel.eventLoop().schedule(this::reset, 1, TimeUnit.SECONDS);
+            var unused = channel.writeAndFlush(frame).addListener(sent -> {
+                reset.cancel(false);
+                end();
+            });
         });
     }
 

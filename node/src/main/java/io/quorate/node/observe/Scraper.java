@@ -3,13 +3,24 @@ package io.quorate.node.observe;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /** Reads the metrics. All requests that come before a reading begins share it, so many cost no more than one. Thread-safe. */
 final class Scraper {
+    /** A reading is followed by a pause that is this many times as long. So callers get about a fifth of a core. */
+    private static final int PAUSE_FACTOR = 4;
+
+    private static final long MAX_PAUSE_NANOS = 200_000_000;
+
     private final Executor thread;
     private final Supplier<String> metrics;
     private Optional<CompletableFuture<String>> next = Optional.empty();
+
+    /** How long to wait before the next reading, and from when. Only the reading thread uses these. */
+    private long pauseNanos;
+
+    private long pausedAt;
 
     Scraper(Executor thread, Supplier<String> metrics) {
         this.thread = thread;
@@ -28,9 +39,14 @@ final class Scraper {
     }
 
     private String read() {
+        LockSupport.parkNanos(Math.min(pauseNanos, pausedAt + pauseNanos - System.nanoTime()));
         synchronized (this) {
             next = Optional.empty();
         }
-        return metrics.get();
+        long start = System.nanoTime();
+        String reading = metrics.get();
+        pausedAt = System.nanoTime();
+        pauseNanos = Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (pausedAt - start));
+        return reading;
     }
 }

@@ -41,7 +41,7 @@ class LingeringCloseTest {
     }
 
     /** The server's end of a connection, once the kernel has taken an answer. */
-    private Channel answered(int bytes, Duration linger) throws IOException {
+    private Channel answered(Duration linger) throws IOException {
         CompletableFuture<Channel> accepted = new CompletableFuture<>();
         Channel server = new ServerBootstrap()
                 .group(loops)
@@ -50,7 +50,7 @@ class LingeringCloseTest {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(new LingeringClose(linger));
+                        channel.pipeline().addLast(new LingeringClose(linger, () -> {}));
                         accepted.complete(channel);
                     }
                 })
@@ -60,7 +60,7 @@ class LingeringCloseTest {
         caller.setReceiveBufferSize(LONG / 8);
         caller.connect(server.localAddress());
         Channel channel = accepted.join();
-        channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes])).syncUninterruptibly();
+        channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[LONG])).syncUninterruptibly();
         return channel;
     }
 
@@ -86,7 +86,7 @@ class LingeringCloseTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCallerThatReadsGetsTheWholeAnswer(boolean endedByCaller) throws IOException {
-        end(answered(LONG, FOR_EVER), endedByCaller);
+        end(answered(FOR_EVER), endedByCaller);
 
         assertThat(caller.getInputStream().readAllBytes()).hasSize(LONG);
     }
@@ -94,7 +94,7 @@ class LingeringCloseTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anUnreadAnswerIsDropped(boolean endedByCaller) throws IOException {
-        Channel channel = answered(LONG, Duration.ofMillis(1));
+        Channel channel = answered(Duration.ofMillis(1));
         end(channel, endedByCaller);
 
         assertReset(channel);
@@ -102,7 +102,7 @@ class LingeringCloseTest {
 
     @Test
     void anEvictedConnectionDoesNotLinger() throws IOException {
-        Channel channel = answered(LONG, FOR_EVER);
+        Channel channel = answered(FOR_EVER);
         end(channel);
         LingeringClose.closeNow(channel);
 
@@ -110,9 +110,12 @@ class LingeringCloseTest {
     }
 
     @Test
-    void aShortAnswerIsClosedAtOnce() throws IOException {
-        answered(LingeringClose.PLAIN_BYTES, FOR_EVER).close().syncUninterruptibly();
+    void aServerThatStopsNeitherWaitsNorDropsAnAnswer() throws IOException {
+        Channel channel = answered(FOR_EVER);
+        LingeringClose.closePlainly(channel);
+        channel.closeFuture().syncUninterruptibly();
+        loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
 
-        assertThat(caller.getInputStream().readAllBytes()).hasSize(LingeringClose.PLAIN_BYTES);
+        assertThat(caller.getInputStream().readAllBytes()).hasSize(LONG);
     }
 }

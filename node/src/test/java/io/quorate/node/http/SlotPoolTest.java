@@ -118,4 +118,15 @@ class SlotPoolTest {
         first.release();
         assertThat(take("a", "a5")).isEmpty();
     }
+
+    @Test
+    void anEndedSlotGoesBeforeAnIdleOne() {
+        take("a", "idle");
+        busy("a", "a1");
+        busy("a", "ended").end();
+        busy("a", "a3");
+
+        assertThat(take("a", "a4")).isPresent();
+        assertThat(evicted).containsExactly("ended");
+    }
 }

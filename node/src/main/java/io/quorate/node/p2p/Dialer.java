@@ -84,6 +84,9 @@ final class Dialer {
 
     private long candidatesDialled;
 
+    /** Whether a stranger's host name was looked up in this round. Java keeps each answer for 30 s, however long it is. */
+    private boolean nameDialled;
+
     /** Address ranges that have no slot left for strangers; computed once per tick. */
     private Set<AddressRange> fullRanges = Set.of();
 
@@ -234,6 +237,7 @@ final class Dialer {
             return;
         }
         candidatesDialled = now;
+        nameDialled = false;
         dial(book.candidates(), Math.min(DIALS_PER_TICK, free), true, now);
     }
 
@@ -278,12 +282,14 @@ final class Dialer {
                 .ifPresent(record -> record.addresses().stream()
                         .filter(address -> !addresses.contains(address))
                         .filter(address -> !takesSlot || !(isInFullRange(address) || hasFailed(address, now)))
+                        .filter(address -> !(takesSlot && nameDialled && address.isName()))
                         .forEach(addresses::add));
         if (addresses.isEmpty()) {
             return false;
         }
         dialsPending = true;
         Multiaddr address = addresses.get(Math.floorMod(target.nextAddress++, addresses.size()));
+        nameDialled |= takesSlot && address.isName();
         target.dialling = true;
         target.takesSlot = takesSlot;
         // log an unreachable bootnode once, not for every attempt

@@ -258,7 +258,12 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void closeSoon() {
-        if (closeTimer == null && channel.isActive()) {
+        if (closeTimer != null || !channel.isActive()) {
+            return;
+        }
+        if (isStranger() && !environment.peerTable().mayWaitToClose(channel)) {
+            channel.close();
+        } else {
             closeTimer = channel.eventLoop().schedule(() -> channel.close(), CLOSE_DELAY_MS, TimeUnit.MILLISECONDS);
         }
     }

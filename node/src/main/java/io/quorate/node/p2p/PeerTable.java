@@ -1,5 +1,6 @@
 package io.quorate.node.p2p;
 
+import io.netty.channel.Channel;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,10 @@ final class PeerTable {
      */
     private static final int OUTBOUND_RANGE_DIVISOR = 8;
 
+    /** Number of strangers' connections that may wait for their peer to close them. They take descriptors, but no slots. */
+    static final int MAX_CLOSING = 32;
+
+    private final Semaphore closing = new Semaphore(MAX_CLOSING);
     private final PeerId own;
     private final NetworkConfig config;
     private volatile Set<PeerId> reserved;
@@ -53,6 +59,15 @@ final class PeerTable {
 
     private static Set<PeerId> peers(List<Multiaddr> addresses) {
         return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Counts a stranger's connection as one that waits to be closed, until it is. False if too many wait. */
+    boolean mayWaitToClose(Channel channel) {
+        if (!closing.tryAcquire()) {
+            return false;
+        }
+        var unused = channel.closeFuture().addListener(closed -> closing.release());
+        return true;
     }
 
     /** Replaces the reserved peers. */

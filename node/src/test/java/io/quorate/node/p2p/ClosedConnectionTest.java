@@ -9,7 +9,9 @@ import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.protocol.codec.Limits;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that closed connections leave no timers behind, which would keep them in memory. */
@@ -58,6 +60,21 @@ class ClosedConnectionTest {
         channel.writeInbound(Frame.encode(channel.alloc(), FrameKind.PING, new byte[0]));
 
         assertThat(connection.info().bytesIn()).isZero();
+    }
+
+    @Test
+    void fewConnectionsOfStrangersWaitToBeClosed() {
+        for (int round = 0; round < 2; round++) {
+            List<EmbeddedChannel> channels =
+                    Stream.generate(EmbeddedChannel::new).limit(100).toList();
+            for (EmbeddedChannel channel : channels) {
+                connection(channel).replaceBy(connection(new EmbeddedChannel()));
+                channel.runPendingTasks();
+            }
+
+            assertThat(channels).filteredOn(EmbeddedChannel::isOpen).hasSize(PeerTable.MAX_CLOSING);
+            channels.forEach(ClosedConnectionTest::close);
+        }
     }
 
     private PeerConnection connection(EmbeddedChannel channel) {

@@ -9,6 +9,7 @@ import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
+import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.protocol.types.PeerId;
 import java.net.InetAddress;
@@ -106,6 +107,46 @@ class DialerTest {
             assertThat(book.size()).isEqualTo(40);
             assertThat(dials).hasValue(0);
             assertThat(shuffled).as("the book was not read again").hasValue(0);
+        } finally {
+            var unused = loop.shutdownGracefully();
+        }
+    }
+
+    @Test
+    void oneHostNameOfStrangersIsLookedUpInARound() {
+        DefaultEventLoop loop = new DefaultEventLoop();
+        try {
+            Duration hour = Duration.ofHours(1);
+            NetworkConfig config = TestPeer.config(0)
+                    .withTimes(new NetworkConfig.Times(
+                            hour, hour, hour.dividedBy(4), hour, hour, hour, hour, hour, hour, hour));
+            Identity own = TestPeer.identity(1);
+            PeerId id = own.nodeKey().peerId();
+            PeerBook book = new PeerBook(own, new Random(1));
+            PeerExchange exchange =
+                    new PeerExchange(new OwnRecord(own, config.listen(), List.of(), true), book, () -> {}, () -> 0);
+            for (int i = 10; i < 20; i++) {
+                Multiaddr name = Multiaddr.parse("/dns4/host" + i + ".example/tcp/30333");
+                exchange.receive(
+                        new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true),
+                        PeerRecord.encode(List.of(PeerRecord.sign(TestPeer.identity(i), 1, List.of(name)))));
+            }
+            AtomicInteger dials = new AtomicInteger();
+
+            new Dialer(
+                            loop,
+                            config,
+                            id,
+                            new PeerTable(id, config),
+                            new Reputation(Clock.systemUTC(), hour, hour),
+                            book,
+                            new Random(1),
+                            (peer, address, announced, ending) -> dials.incrementAndGet())
+                    .wake();
+            loop.submit(() -> {}).syncUninterruptibly();
+
+            assertThat(book.size()).isEqualTo(10);
+            assertThat(dials).hasValue(1);
         } finally {
             var unused = loop.shutdownGracefully();
         }

@@ -5,6 +5,8 @@ import io.quorate.protocol.types.PeerId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +16,7 @@ import java.util.Optional;
 /**
  * Counts peers' faults and bans peers (network.md, Defence). A fault adds points, which halve every ten minutes. At
  * {@link #BAN_AT} points the peer is banned, each time for twice as long. Remembers a limited number of peers, and
- * first forgets the one whose last fault or ban is oldest. Thread-safe.
+ * first forgets the one whose last fault, or the end of whose ban, is earliest. Thread-safe.
  */
 public final class Reputation {
     static final int BAN_AT = 100;
@@ -161,10 +163,13 @@ public final class Reputation {
             standing = new Standing();
             standing.updatedAt = now;
         }
-        standings.put(peer, standing); // moves the peer to the end; queries do not do this
-        if (standings.size() > MAX_PEERS) {
-            standings.remove(standings.keySet().iterator().next());
+        if (standings.size() >= MAX_PEERS) {
+            // Keys are free. Their short bans must not push out a long one of the operator.
+            Comparator<Standing> order = Comparator.comparingLong(one -> Math.max(one.updatedAt, one.bannedUntil));
+            standings.remove(Collections.min(standings.entrySet(), Map.Entry.comparingByValue(order))
+                    .getKey());
         }
+        standings.put(peer, standing); // moves the peer to the end; queries do not do this
         return standing;
     }
 }

@@ -46,4 +46,13 @@ class ReputationTest {
         assertThat(reputation.points(BOB)).isZero();
         assertThat(reputation.points(new PeerId("12D3other1"))).isEqualTo(60);
     }
+
+    @Test
+    void madeUpPeersDoNotPushOutABanOfTheOperator() {
+        reputation.ban(BOB, Duration.ofHours(1));
+        for (int other = 0; other <= Reputation.MAX_PEERS; other++) {
+            reputation.penalize(new PeerId("12D3other" + other), PeerFault.WRONG_CHAIN);
+        }
+        assertThat(reputation.banned(BOB)).isPresent();
+    }
 }

@@ -226,19 +226,24 @@ final class BlockTree {
         if (holds(block.id()) || !block.height().isAfter(head.height())) {
             return false;
         }
-        makeRoom(put(checked, false), LIMIT, LOOSE_BYTES);
+        Node node = new Node(checked);
+        if (certifiedBytes() + node.footprint - HEADER_BYTES > LIMIT_BYTES
+                && levels.ceilingKey(node.height()) == null) {
+            // It would be journaled, and evicted at once, each time that somebody sends it.
+            return false;
+        }
+        makeRoom(put(node, false), LIMIT, LOOSE_BYTES);
         return nodes.containsKey(block.id());
     }
 
     /** Adds a block from the journal. Its certificate may be restored later, so only the memory limit applies. */
     void restore(Block block) {
         if (!holds(block.id()) && block.height().isAfter(head.height())) {
-            makeRoom(put(CheckedBlock.good(block), true), Integer.MAX_VALUE, LIMIT_BYTES);
+            makeRoom(put(new Node(CheckedBlock.good(block)), true), Integer.MAX_VALUE, LIMIT_BYTES);
         }
     }
 
-    private Node put(CheckedBlock checked, boolean journaled) {
-        Node node = new Node(checked);
+    private Node put(Node node, boolean journaled) {
         node.journaled = journaled;
         BlockId id = node.block().id();
         nodes.put(id, node);
@@ -525,7 +530,7 @@ final class BlockTree {
     /** Adds a block that this replica built itself, with its result, so that it is not executed again. */
     void addExecuted(Block block, Execution execution) {
         keep(
-                look(block.id()).orElseGet(() -> put(CheckedBlock.good(block), false)),
+                look(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false)),
                 Optional.of(new Result.Valid(execution)));
         boundResults(block.id());
     }

@@ -539,10 +539,13 @@ public final class Consensus {
         if (!isOpen(subject.round()) || !epoch.admits(subject.view())) {
             return false;
         }
-        activity.hearChecked(vote.validator(), subject.view(), epoch.current());
         ViewState state = epoch.view(subject.view());
         Optional<Evidence> found = state.tally().evidence(vote);
         VoteTally.Outcome outcome = state.tally().add(vote);
+        // Anybody can repeat an old vote. That shows only that its author was alive then.
+        boolean old =
+                outcome instanceof VoteTally.Outcome.Repeated && subject.view().isBefore(epoch.current());
+        activity.hearChecked(vote.validator(), subject.view(), old ? subject.view() : epoch.current());
         if (outcome instanceof VoteTally.Outcome.Repeated || outcome instanceof VoteTally.Outcome.Surplus) {
             return false;
         }

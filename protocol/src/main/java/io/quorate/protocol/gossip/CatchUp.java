@@ -179,8 +179,8 @@ public final class CatchUp {
                 .orElse(Height.ZERO);
         if (!isBehind(head, best)
                 || haltHeight.filter(halt -> !head.isBefore(halt)).isPresent()) {
-            request = Optional.empty();
             forget();
+            request = Optional.empty();
             return;
         }
         // Only blocks that became final here count as progress.

@@ -8,7 +8,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -194,10 +193,17 @@ public final class Fetcher {
         }
         List<PeerId> all =
                 want instanceof Want.Certificates certificates ? peers.likelyToHold(certificates.round()) : peers.all();
-        // Validators come first. Strangers choose their ids and their claims, and could use up all attempts.
-        List<PeerId> candidates = all.stream()
-                .sorted(Comparator.comparing(peer -> !isValidator.test(peer)))
-                .toList();
-        return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get(attempts.made % candidates.size()));
+        List<PeerId> validators = all.stream().filter(isValidator).toList();
+        List<PeerId> strangers = all.stream().filter(isValidator.negate()).toList();
+        int later = attempts.made - validators.size();
+        if (later < 0 || validators.isEmpty() || strangers.isEmpty()) {
+            return inTurn(validators.isEmpty() ? strangers : validators, attempts.made);
+        }
+        // Validators come first, and then get every second attempt. Strangers could use up all attempts.
+        return inTurn(later % 2 == 0 ? strangers : validators, later / 2);
+    }
+
+    private static Optional<PeerId> inTurn(List<PeerId> peers, int turn) {
+        return peers.isEmpty() ? Optional.empty() : Optional.of(peers.get(turn % peers.size()));
     }
 }

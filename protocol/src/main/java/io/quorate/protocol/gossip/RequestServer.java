@@ -24,6 +24,9 @@ public final class RequestServer {
     /** Cost of evidence that repeats what is known, and of a vote sent against a status. */
     private static final int REPEAT_COST_BYTES = 32 * 1024;
 
+    /** The least that a stranger pays for stored blocks. The replica's thread may wait for several reads of the disk. */
+    private static final int STORED_COST_BYTES = 64 * 1024;
+
     /** The fixed costs include the signatures of a message up to this length. */
     private static final int INCLUDED_SIGNATURE_BYTES = 1024;
 
@@ -113,7 +116,10 @@ public final class RequestServer {
         consensus
                 .state()
                 .block(request.block())
-                .or(() -> store.block(request.block()))
+                .or(() -> {
+                    charge(from, leastForStored(from));
+                    return store.block(request.block());
+                })
                 .ifPresent(block -> {
                     Optional<Certificate> finalization = ownFinalization(block);
                     charge(from, block.header().bodySize());
@@ -130,8 +136,12 @@ public final class RequestServer {
     /** A peer asks for finalized blocks. */
     public void onRangeRequest(PeerId from, Message.RangeRequest request) {
         if (mayTake(from, REQUEST_COST_BYTES)) {
-            charge(from, catchUp.serve(from, request));
+            charge(from, Math.max(leastForStored(from), catchUp.serve(from, request)));
         }
+    }
+
+    private long leastForStored(PeerId peer) {
+        return isValidator(peer) ? 0 : STORED_COST_BYTES;
     }
 
     /** Whether to look at a message that seems to repeat what is known. If so, it counts against the peer's quota. */

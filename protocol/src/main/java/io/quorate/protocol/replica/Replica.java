@@ -340,6 +340,9 @@ public final class Replica implements Ingress.Knowledge {
         keyGuard.onVote(vote);
         recordAuthor(from, vote);
         Block block = proposal.value().proposal().block();
+        if (isTooFar(from, block)) {
+            return;
+        }
         if (consensus.onProposal(proposal)) {
             forward(from, vote, new Message.ProposalMessage(proposal.value().proposal(), Optional.empty()));
         }
@@ -474,9 +477,7 @@ public final class Replica implements Ingress.Knowledge {
             PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) {
         Block body = block.value().block();
         boolean byHeight = catchUp.expects(from, body);
-        boolean far = body.height().number() - head().height().number() > STRANGERS_BLOCKS_AHEAD;
-        if (!(byHeight || fetcher.expects(body.id()))
-                || (far && peers.validator(from, set()).isEmpty())) {
+        if (!(byHeight || fetcher.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
         // The next block may be final only through a far descendant, whose finalization comes with it.
@@ -496,6 +497,11 @@ public final class Replica implements Ingress.Knowledge {
         if (byHeight) {
             catchUp.onDelivered(body, head().height(), named);
         }
+    }
+
+    private boolean isTooFar(PeerId from, Block block) {
+        return block.height().number() - head().height().number() > STRANGERS_BLOCKS_AHEAD
+                && peers.validator(from, set()).isEmpty();
     }
 
     /** Uses waiting blocks that were downloaded by height, once a certificate or a descendant names them. */

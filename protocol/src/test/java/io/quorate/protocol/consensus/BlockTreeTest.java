@@ -315,4 +315,15 @@ class BlockTreeTest {
         }
         assertThat(far).filteredOn(block -> tree.holds(block.id())).containsExactly(far.get(39));
     }
+
+    @Test
+    void aBlockWithoutRoomIsNotJournaled() {
+        Block top = head;
+        do {
+            top = certified(block(top.height().number() + 1, top.id()));
+        } while (tree.add(CheckedBlock.good(top)));
+
+        assertThat(tree.add(CheckedBlock.good(top))).isFalse();
+        assertThat(journaled.stream().map(Block::id)).doesNotContain(top.id());
+    }
 }

@@ -173,6 +173,19 @@ class CatchUpTest {
     }
 
     @Test
+    void aPeerThatTakesBackItsHeightIsStillPenalizedForItsMadeUpBlocks() {
+        claims(A, 1_000);
+        tick(0);
+        deliver(samples.block(new Height(1), block(0).id(), List.of()), 0);
+        claims(A, 0);
+        tick(0);
+
+        tick(1);
+
+        assertThat(network.penalized).containsExactly(A);
+    }
+
+    @Test
     void peersThatServedTheFinalBlocksAreNotPenalized() {
         claims(A, 1_000);
         claims(B, 1_000);

@@ -195,4 +195,20 @@ class FetcherTest {
 
         assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactly(VALIDATOR);
     }
+
+    /** Strangers that connect first to a restarted node could else keep it waiting for each of them. */
+    @Test
+    void everySecondAttemptGoesToAValidatorThatConnectedLate() {
+        for (int i = 0; i < 25; i++) {
+            peers.connected(new PeerId("stranger" + i), Optional.empty());
+        }
+        fetcher.wantBlock(block(1), Optional.empty());
+        fetcher.onTimer();
+        peers.connected(VALIDATOR, Optional.empty());
+
+        fetcher.onTimer();
+        fetcher.onTimer();
+
+        assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).contains(VALIDATOR);
+    }
 }

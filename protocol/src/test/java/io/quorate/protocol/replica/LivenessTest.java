@@ -19,10 +19,12 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +71,20 @@ class LivenessTest {
 
         assertThat(solo.cast()).contains(nullifies(view));
         assertThat(solo.cast()).allMatch(subject -> chain.leader(subject.view().number()) == silent);
+    }
+
+    @Test
+    void aRepeatedOldVoteDoesNotKeepASilentLeaderAlive() {
+        solo.start();
+        int silent = chain.leader(2);
+        int[] active = IntStream.range(0, 4).filter(i -> i != silent).toArray();
+        Subject last = notarizes(1, 0, chain.block(chain.root, 1, 1_000));
+        long view = 1;
+        for (; view <= 11 || chain.leader(view) != silent; view++) {
+            solo.votes(last, silent).certify(nullifies(view), active);
+        }
+
+        assertThat(solo.cast()).contains(nullifies(view));
     }
 
     @Test
@@ -189,11 +205,31 @@ class LivenessTest {
             Certificate finalization = chain.certificate(finalizes(view, view - 1, blocks.get(view)), 1, 2, 3);
             one.from(stranger, new Message.BlockResponse(blocks.get(view), Optional.of(finalization)));
         }
+        Vote proposed = chain.vote(chain.leader(last), notarizes(last, last - 1, blocks.get(last)));
+        one.from(stranger, new Message.ProposalMessage(new Proposal(blocks.get(last), proposed), Optional.empty()));
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isZero();
         assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
 
         one.from(1, new Message.BlockResponse(blocks.get(last), Optional.empty()));
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isOne();
+    }
+
+    /** An old block may need several reads of the disk, however short it is. The replica's thread waits for them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void strangersGetFewStoredBlocksInATick(boolean byHeight) {
+        Block block = chain.block(chain.root, 1, 1_000);
+        Solo one = new Solo(chain, 0).start().propose(block, 1, 0).certify(finalizes(1, 0, block), 1, 2, 3);
+        PeerId stranger = new PeerId("stranger");
+        one.step(new Input.Connected(stranger, Optional.empty()));
+        Message request =
+                byHeight ? new Message.RangeRequest(block.height(), 1) : new Message.BlockRequest(chain.root.id());
+
+        for (int i = 0; i < 200; i++) {
+            one.from(stranger, request);
+        }
+
+        assertThat(one.sent(Message.BlockResponse.class)).hasSizeBetween(1, 64);
     }
 
     /** After a long time without finality, the blocks that it lacks have no finalization of their own. */

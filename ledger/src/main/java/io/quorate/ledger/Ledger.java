@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.Operation.RevealBallot;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.accounts.Summary;
+import io.quorate.ledger.decisions.Prunings;
 import io.quorate.ledger.state.Overlay;
 import io.quorate.ledger.state.StateTree;
 import io.quorate.ledger.validators.ConsensusKeys;
@@ -183,7 +184,7 @@ public final class Ledger implements Application {
 
     @Override
     public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
-        return executeWithin(PROPOSED_BYTES, parent, context, transactions);
+        return executeWithin(PROPOSED_BYTES, parent, context, Prunings.affordable(parent, transactions));
     }
 
     private Outcome executeWithin(

@@ -3,13 +3,20 @@ package io.quorate.ledger;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,6 +43,27 @@ class ProposedBlockTest {
         List<Transaction> deciding = secondVotes("x");
 
         assertThat(propose(deciding).receipts()).hasSameSizeAs(deciding);
+    }
+
+    /** Each transaction lets its block delete more. The deletions once took all room, and left it one transaction. */
+    @Test
+    void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
+        List<String> electors =
+                IntStream.range(1_000, 2_000).mapToObj(i -> "e".repeat(56) + i).toList();
+        electors.forEach(id -> chain.succeed(ANNA, new Operation.RegisterInstance(id)));
+        BlockTime deadline = chain.time().plus(Duration.ofHours(1));
+        DecisionRules rules = Poll.rules(
+                new Electorate.Listed(electors), QuorumKind.MAJORITY, new BallotRule.Open(Optional.of(deadline)));
+        List<String> topics = IntStream.range(0, 100).mapToObj(i -> "t" + i).toList();
+        topics.forEach(topic -> chain.succeed(ANNA, new Operation.OpenDecision(topic, rules)));
+        chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
+        chain.nextAt(deadline.plus(LedgerTerms.DEFAULT.retention().plusHours(1)));
+        chain.block();
+        chain.succeed(ANNA, topics.stream().map(Operation.PruneDecision::new).toArray(Operation[]::new));
+
+        Execution proposed = propose(votes(electors.get(0), "x"));
+
+        assertThat(proposed.receipts()).hasSizeGreaterThan(100);
     }
 
     private List<Transaction> secondVotes(String firstValue) {

@@ -26,6 +26,9 @@ public final class Prunings {
     /** Minimum bytes of an operation per part of its list: each id takes at least one byte plus a 4-byte length. */
     private static final int MIN_BYTES_PER_PART = 64;
 
+    /** Number of parts that a leader lets its block drop. Their changes take up to half of the room of a proposal. */
+    private static final int PER_PROPOSAL = 2_500;
+
     private static final StateKey BOUNDS = Space.PRUNING_BOUNDS.key();
 
     private Prunings() {}
@@ -86,6 +89,25 @@ public final class Prunings {
         if (budget < all) {
             new Bounds(first, bounds.next, dropped).store(overlay);
         }
+    }
+
+    /**
+     * The first of these transactions, as many as a leader should take. Each lets the block drop more parts. With a long
+     * queue, those would leave no room for the transactions themselves.
+     */
+    public static List<Transaction> affordable(ReadableState state, List<Transaction> transactions) {
+        if (transactions.isEmpty() || budget(transactions) <= PER_PROPOSAL) {
+            return transactions;
+        }
+        Bounds bounds = Bounds.of(state);
+        if (bounds.first == bounds.next) {
+            return transactions;
+        }
+        int count = 1;
+        while (count < transactions.size() && budget(transactions.subList(0, count + 1)) <= PER_PROPOSAL) {
+            count++;
+        }
+        return transactions.subList(0, count);
     }
 
     /** Every operation creates at most one part, plus the parts of a list that its bytes have room for. */

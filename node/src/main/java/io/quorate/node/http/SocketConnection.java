@@ -124,7 +124,14 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
      * may send frames and never read the handshake.
      */
     void join(ChannelPipeline pipeline) {
-        pipeline.addFirst(new ReceivedBytes()).addLast(new Utf8FrameValidator()).addLast(this);
+        // A lingering connection stops reading at its first bytes, so they must get there.
+        ChannelHandlerContext lingering = pipeline.context(LingeringClose.class);
+        if (lingering == null) {
+            pipeline.addFirst(new ReceivedBytes());
+        } else {
+            pipeline.addAfter(lingering.name(), null, new ReceivedBytes());
+        }
+        pipeline.addLast(new Utf8FrameValidator()).addLast(this);
         if (channel.isActive()) {
             queued.open();
             pings = every(limits.ping().toMillis(), this::ping);
@@ -193,6 +200,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         closing.set(true);
+        discarding = true; // nobody would release what is counted later
         queued.close();
         releaseSlot();
         incoming.give(unframed + fragments.size());

@@ -233,6 +233,17 @@ class SocketConnectionTest {
         assertThat(budget.used()).isZero();
     }
 
+    /** A connection that lingers is inactive for this handler, and its socket is still open. */
+    @Test
+    void bytesAfterTheEndAreNotCounted() {
+        Peer peer = new Peer(true);
+        peer.channel.pipeline().fireChannelInactive();
+
+        peer.channel.writeInbound(Unpooled.wrappedBuffer(new byte[100]));
+
+        assertThat(budget.used()).isZero();
+    }
+
     @Test
     void theMessageLimitAppliesToAllFragmentsTogether() {
         Peer peer = new Peer(true);

@@ -5,8 +5,6 @@ import io.quorate.protocol.types.PeerId;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +14,7 @@ import java.util.Optional;
 /**
  * Counts peers' faults and bans peers (network.md, Defence). A fault adds points, which halve every ten minutes. At
  * {@link #BAN_AT} points the peer is banned, each time for twice as long. Remembers a limited number of peers, and
- * first forgets the one whose last fault, or the end of whose ban, is earliest. Thread-safe.
+ * first forgets the one whose last fault or ban is oldest, unless the operator has banned it. Thread-safe.
  */
 public final class Reputation {
     static final int BAN_AT = 100;
@@ -32,7 +30,8 @@ public final class Reputation {
      * hour.
      *
      * @param untilMillis end of the ban by the wall clock; may have passed
-     * @param times number of bans for faults; each makes the next ban longer
+     * @param times number of bans for faults; each makes the next ban longer. Its bits are inverted if this ban is the
+     *     operator's
      */
     record Ban(PeerId peer, long untilMillis, int times) {}
 
@@ -40,6 +39,7 @@ public final class Reputation {
         private double points;
         private long updatedAt;
         private int bans;
+        private boolean byOperator;
         private long bannedUntil = Long.MIN_VALUE;
     }
 
@@ -91,6 +91,7 @@ public final class Reputation {
                 ? Math.min(longest.toMillis(), doubled)
                 : longest.toMillis();
         standing.bans++;
+        standing.byOperator = false;
         standing.points = 0;
         standing.bannedUntil = now + length;
         bans.merge(peerFault, 1L, Long::sum);
@@ -111,7 +112,9 @@ public final class Reputation {
     /** Bans a peer from now on for this time, at the operator's request. */
     public synchronized void ban(PeerId peer, Duration time) {
         long now = clock.millis();
-        standing(peer, now).bannedUntil = now + time.toMillis();
+        Standing standing = standing(peer, now);
+        standing.bannedUntil = now + time.toMillis();
+        standing.byOperator = true;
         changes++;
     }
 
@@ -121,7 +124,7 @@ public final class Reputation {
         List<Ban> kept = new ArrayList<>();
         standings.forEach((peer, standing) -> {
             if (standing.bans > 0 || now < standing.bannedUntil) {
-                kept.add(new Ban(peer, standing.bannedUntil, standing.bans));
+                kept.add(new Ban(peer, standing.bannedUntil, standing.byOperator ? ~standing.bans : standing.bans));
             }
         });
         return kept;
@@ -134,7 +137,8 @@ public final class Reputation {
             Standing standing = standing(ban.peer(), now);
             // If the clock was wrong before, the ban must still end.
             standing.bannedUntil = Math.min(ban.untilMillis(), now + MAX_RESTORED.toMillis());
-            standing.bans = Math.max(0, ban.times());
+            standing.byOperator = ban.times() < 0;
+            standing.bans = standing.byOperator ? ~ban.times() : ban.times();
         }
     }
 
@@ -164,9 +168,11 @@ public final class Reputation {
             standing.updatedAt = now;
         }
         if (standings.size() >= MAX_PEERS) {
-            // Keys are free. Their short bans must not push out a long one of the operator.
-            Comparator<Standing> order = Comparator.comparingLong(one -> Math.max(one.updatedAt, one.bannedUntil));
-            standings.remove(Collections.min(standings.entrySet(), Map.Entry.comparingByValue(order))
+            // Keys are free. Their faults must not push out a ban of the operator.
+            standings.remove(standings.entrySet().stream()
+                    .filter(one -> !one.getValue().byOperator || one.getValue().bannedUntil <= now)
+                    .findFirst()
+                    .orElse(standings.entrySet().iterator().next())
                     .getKey());
         }
         standings.put(peer, standing); // moves the peer to the end; queries do not do this

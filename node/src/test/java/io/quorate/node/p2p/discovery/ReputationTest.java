@@ -6,6 +6,7 @@ import io.quorate.node.p2p.TestClock;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** network.md, Defence. */
@@ -49,10 +50,14 @@ class ReputationTest {
 
     @Test
     void madeUpPeersDoNotPushOutABanOfTheOperator() {
-        reputation.ban(BOB, Duration.ofHours(1));
-        for (int other = 0; other <= Reputation.MAX_PEERS; other++) {
-            reputation.penalize(new PeerId("12D3other" + other), PeerFault.WRONG_CHAIN);
+        reputation.ban(BOB, Duration.ofSeconds(30));
+        Reputation restarted = new Reputation(clock, Duration.ofMinutes(1), Duration.ofHours(24));
+        restarted.restore(reputation.kept());
+        for (Reputation each : List.of(reputation, restarted)) {
+            for (int other = 0; other <= Reputation.MAX_PEERS; other++) {
+                each.penalize(new PeerId("12D3other" + other), PeerFault.WRONG_CHAIN);
+            }
+            assertThat(each.banned(BOB)).isPresent();
         }
-        assertThat(reputation.banned(BOB)).isPresent();
     }
 }

@@ -712,4 +712,9 @@ public final class Consensus {
     public boolean holds(BlockId id) {
         return tree.holds(id);
     }
+
+    /** Whether a block above the finalized head is held, and all blocks between them. */
+    public boolean holdsAllUpTo(BlockId id) {
+        return !tree.path(id).blocks().isEmpty();
+    }
 }

@@ -501,7 +501,8 @@ public final class Replica implements Ingress.Knowledge {
 
     private boolean isTooFar(PeerId from, Block block) {
         return block.height().number() - head().height().number() > STRANGERS_BLOCKS_AHEAD
-                && peers.validator(from, set()).isEmpty();
+                && peers.validator(from, set()).isEmpty()
+                && !consensus.holdsAllUpTo(block.header().parent());
     }
 
     /** Uses waiting blocks that were downloaded by height, once a certificate or a descendant names them. */

@@ -214,6 +214,29 @@ class LivenessTest {
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isOne();
     }
 
+    /** A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing. */
+    @Test
+    void aStrangersProposalIsTakenIfAllBlocksBelowItAreHeld() {
+        int last = Replica.STRANGERS_BLOCKS_AHEAD + 1;
+        List<Block> blocks = new ArrayList<>(List.of(chain.root));
+        for (int view = 1; view <= last; view++) {
+            blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
+        }
+        Solo one = new Solo(chain, chain.leader(last) == 0 ? 1 : 0);
+        blocks.subList(1, last).forEach(block -> one.journal.append(new SigningJournal.Entry.Stored(block)));
+        one.journal.sync();
+        int[] others = IntStream.range(0, 4).filter(i -> i != one.self).toArray();
+        one.start().certify(notarizes(last - 1, last - 2, blocks.get(last - 1)), others);
+        PeerId relay = new PeerId("relay");
+        one.step(new Input.Connected(relay, Optional.empty()));
+
+        Subject proposed = notarizes(last, last - 1, blocks.get(last));
+        Proposal proposal = new Proposal(blocks.get(last), chain.vote(chain.leader(last), proposed));
+        one.from(relay, new Message.ProposalMessage(proposal, Optional.empty()));
+
+        assertThat(one.cast()).contains(proposed);
+    }
+
     /** An old block may need several reads of the disk, however short it is. The replica's thread waits for them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

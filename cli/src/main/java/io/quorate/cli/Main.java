@@ -9,8 +9,11 @@ import io.quorate.node.daemon.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -38,8 +41,11 @@ public final class Main {
             Runnable stop = () -> System.exit(0);
             Signals.on("TERM", stop);
             Signals.on("INT", stop);
-        } else if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
-            CorrettoProvider.forgo();
+        } else {
+            warmUp();
+            if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
+                CorrettoProvider.forgo();
+            }
         }
         adoptHome();
         Terminal terminal = Terminal.system();
@@ -56,6 +62,21 @@ public final class Main {
 
     private static boolean isNode(String[] args) {
         return args.length == 0 || args[0].equals("node") || args[0].startsWith("-");
+    }
+
+    /**
+     * Does slow first steps of libraries on another core, while picocli reads the command line. The first calendar loads
+     * the data of locales, and the first logger searches all jars.
+     */
+    private static void warmUp() {
+        Thread thread = new Thread(
+                () -> {
+                    var unused = System.getLogger(Main.class.getName());
+                    var unusedToo = Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.US);
+                },
+                "warm-up");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /** Java 17 ignores HOME, and calls the home "?" if /etc/passwd lacks the user, as in many containers. */

@@ -41,11 +41,8 @@ public final class Main {
             Runnable stop = () -> System.exit(0);
             Signals.on("TERM", stop);
             Signals.on("INT", stop);
-        } else {
-            warmUp();
-            if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
-                CorrettoProvider.forgo();
-            }
+        } else if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
+            CorrettoProvider.forgo();
         }
         adoptHome();
         Terminal terminal = Terminal.system();
@@ -54,6 +51,9 @@ public final class Main {
             SystemText.check(words, terminal.environment());
         } catch (OperatorException e) {
             System.exit(failed(e, words, terminal));
+        }
+        if (!isNode(args)) {
+            warmUp();
         }
         int status = run(args, terminal, Daemon::run);
         endHttpClients();
@@ -76,6 +76,7 @@ public final class Main {
                 },
                 "warm-up");
         thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler((ended, failure) -> {}); // a command that needs the same reports it
         thread.start();
     }
 

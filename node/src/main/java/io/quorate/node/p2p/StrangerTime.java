@@ -2,6 +2,7 @@ package io.quorate.node.p2p;
 
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,6 +25,15 @@ final class StrangerTime {
     private static final long LIMIT_NANOS = PERIOD_NANOS / 5;
 
     private static final long MAX_DEBT_NANOS = 20 * LIMIT_NANOS;
+
+    /** One read is held, as a rule. But when a connection ends, epoll reads all that the kernel has of it. */
+    static final int MAX_HELD_READS = 8;
+
+    /** What the kernel may hold of a stranger that had to wait. By itself it would allow up to 32 MB. */
+    private static final int RECEIVE_BUFFER_BYTES = 128 << 10;
+
+    /** A handshake takes fewer reads. A validator counts as a stranger until then, and must keep its buffer. */
+    private static final int HANDSHAKE_READS = 16;
 
     private final LongSupplier nanoTime;
     private final Function<ChannelHandlerContext, Object> thread;
@@ -61,6 +71,9 @@ final class StrangerTime {
         private final Deque<Object> held = new ArrayDeque<>();
         private Budget budget = new Budget(nanoTime.getAsLong());
 
+        private long reads;
+        private boolean overrun;
+
         /** @param stranger whether what the connection sends is limited now */
         Brake(Predicate<ChannelHandlerContext> stranger) {
             this.stranger = stranger;
@@ -73,7 +86,10 @@ final class StrangerTime {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            if (!held.isEmpty()) {
+            reads++;
+            if (overrun || held.size() == MAX_HELD_READS) {
+                drop(context, bytes);
+            } else if (!held.isEmpty()) {
                 held.add(bytes);
             } else if (stranger.test(context)) {
                 held.add(bytes);
@@ -83,12 +99,25 @@ final class StrangerTime {
             }
         }
 
+        private void drop(ChannelHandlerContext context, Object bytes) {
+            ReferenceCountUtil.release(bytes);
+            if (!overrun) {
+                overrun = true;
+                context.executor().execute(() -> {
+                    var unused = context.close();
+                });
+            }
+        }
+
         private void passHeld(ChannelHandlerContext context) {
             while (!held.isEmpty()) {
                 long begin = nanoTime.getAsLong();
                 long wait = budget.waitNanos(begin);
                 if (wait > 0) {
                     context.channel().config().setAutoRead(false);
+                    if (reads > HANDSHAKE_READS && context.channel().isActive()) {
+                        context.channel().config().setOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
+                    }
                     var unused = context.executor().schedule(() -> goOn(context), wait, TimeUnit.NANOSECONDS);
                     return;
                 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StrangerTimeTest {
@@ -102,5 +103,20 @@ class StrangerTimeTest {
         stranger.writeInbound(waiting);
         var unused = stranger.close();
         assertThat(waiting.refCnt()).isZero();
+    }
+
+    /** When a connection ends, epoll reads all that the kernel holds of it: megabytes, whatever auto-read says. */
+    @Test
+    void aConnectionThatIsReadOnWhileItWaitsIsClosed() {
+        EmbeddedChannel stranger = channel();
+        stranger.writeInbound(20);
+        List<ByteBuf> reads =
+                Stream.generate(() -> Unpooled.buffer(10)).limit(100).toList();
+
+        reads.forEach(stranger.pipeline()::fireChannelRead);
+
+        assertThat(reads).filteredOn(bytes -> bytes.refCnt() > 0).hasSizeLessThanOrEqualTo(StrangerTime.MAX_HELD_READS);
+        stranger.runPendingTasks();
+        assertThat(stranger.isOpen()).isFalse();
     }
 }

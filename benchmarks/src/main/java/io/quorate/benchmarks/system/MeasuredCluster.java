@@ -235,6 +235,17 @@ final class MeasuredCluster {
         }
     }
 
+    /** Waits up to a minute until the validators take less than a tenth of a core. After a load they compile and compact. */
+    void awaitQuiet() throws InterruptedException {
+        for (int second = 0; second < 60; second++) {
+            Duration before = cpu();
+            TimeUnit.SECONDS.sleep(1);
+            if (cpu().minus(before).toMillis() < 100) {
+                return;
+            }
+        }
+    }
+
     /** Runs a short command, and returns how many milliseconds it took. */
     double command(String... arguments) throws IOException, InterruptedException {
         long start = System.nanoTime();

@@ -102,6 +102,7 @@ enum Row {
         String url = cluster.urls().get(0);
         String name = "benchmark-" + System.nanoTime();
         var unused = cluster.command("register", name, "--rpc", url);
+        cluster.awaitQuiet();
         sink.add("quorate status, ms", cluster.command("status", "--rpc", url));
         sink.add(
                 "quorate vote until final, ms",

@@ -43,6 +43,7 @@
     <logback.version>1.6.8</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
     <kryo.version>5.7.1</kryo.version>
+    <jmdns.version>3.6.5</jmdns.version>
     <jctools.version>4.0.7</jctools.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <json-schema.version>1.5.9</json-schema.version>
@@ -211,6 +212,11 @@
         <groupId>com.esotericsoftware</groupId>
         <artifactId>kryo</artifactId>
         <version>${kryo.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jmdns</groupId>
+        <artifactId>jmdns</artifactId>
+        <version>${jmdns.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jctools</groupId>

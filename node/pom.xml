@@ -38,10 +38,10 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
-    <!-- For multicast DNS. JmDNS would do more of it, but keeps whatever it hears, without a bound. -->
+    <!-- For multicast DNS. It keeps whatever it hears, so it runs in a process of its own. -->
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-dns</artifactId>
+      <groupId>org.jmdns</groupId>
+      <artifactId>jmdns</artifactId>
     </dependency>
     <!-- Linux's sockets without Java's selector: a thirtieth of a validator's work. -->
     <dependency>

@@ -1,284 +1,201 @@
 package io.quorate.node.p2p.discovery;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelException;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.DatagramPacket;
-import io.netty.channel.socket.SocketProtocolFamily;
-import io.netty.channel.socket.nio.NioDatagramChannel;
-import io.netty.handler.codec.dns.DefaultDnsPtrRecord;
-import io.netty.handler.codec.dns.DefaultDnsQuestion;
-import io.netty.handler.codec.dns.DefaultDnsRawRecord;
-import io.netty.handler.codec.dns.DnsQuestion;
-import io.netty.handler.codec.dns.DnsRawRecord;
-import io.netty.handler.codec.dns.DnsRecord;
-import io.netty.handler.codec.dns.DnsRecordDecoder;
-import io.netty.handler.codec.dns.DnsRecordEncoder;
-import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.PeerId;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds peers of the same chain on the local network, by multicast DNS (network.md, Discovery). A node asks for the
- * service of its chain, and every node of the chain answers with a signed record of its address in that network. All hear
- * the answers, so a node that asks also answers itself.
+ * Finds peers of the same chain on the local network, by multicast DNS (network.md, Discovery). Each node announces the
+ * service of its chain, with a signed record of its address in that network. Thread-safe.
  *
- * <pre>
- *   question  PTR _CHAIN._sub._quorate._tcp.local.
- *   answer    PTR _CHAIN._sub._quorate._tcp.local.  PEER._quorate._tcp.local.
- *             TXT PEER._quorate._tcp.local.         n x ("r=" | up to 253 bytes of the record)
- * </pre>
- *
- * <p>Anybody on the local network can send anything. So a record that is found passes the same checks and limits as one
- * from a peer, and all of the local network counts as one peer. Nothing else is kept. A thread of its own reads at most 200
- * packets a second, and the system drops the others. JmDNS is not used, because it keeps all that it hears.
+ * <p>JmDNS speaks the protocol. It keeps all that it hears, so any machine on the network can fill its heap. Therefore it
+ * runs in a child process ({@link MulticastDnsMain}) with a small heap and a low priority, which this class starts again
+ * when it ends. A record that is found passes the same checks and limits as one from a peer, and all of the local network
+ * counts as one peer.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a packet that is not sent is like one that is lost
-public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPacket> implements AutoCloseable {
+public final class MulticastDns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
-    private static final InetSocketAddress GROUP =
-            new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString("224.0.0.251"), 5353);
-    private static final String SERVICE = "_quorate._tcp.local.";
-    private static final int CHAIN_DIGITS = 32;
-    private static final int MAX_PACKET_BYTES = 9_000;
-    private static final int ANSWER_FLAGS = 0x8400;
-    private static final int TTL_SECONDS = 120;
-    private static final byte[] KEY = {'r', '='};
-    private static final int MAX_PART_BYTES = 255 - KEY.length;
+    private static final InetAddress GROUP = NetUtil.createInetAddressFromIpAddressString("224.0.0.251");
 
-    private static final int READ_PAUSE_MS = 5;
-    private static final int ANSWER_PAUSE_MS = 1_000;
-    private static final int FIRST_PAUSE_MS = 1_000;
-    private static final int LONGEST_PAUSE_MS = 60_000;
-    private static final int ADDRESS_CHECK_MS = 5_000;
+    /** A service's name has at most 15 characters (RFC 6335). The signature of a record covers the whole chain id. */
+    private static final int CHAIN_DIGITS = 7;
+
+    private static final List<String> JAVA_OPTIONS = List.of(
+            "-Xmx24m",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData",
+            "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+            "-Dslf4j.internal.verbosity=ERROR",
+            "-Dnet.dns.ttl=30"); // seconds; JmDNS announces again after half of them
+
+    /** The child needs no secret, and the node's options for Java do not suit it. */
+    private static final Set<String> INHERITED = Set.of("LANG", "LC_ALL", "LD_LIBRARY_PATH");
+
+    private static final Duration ADDRESS_CHECK = Duration.ofSeconds(5);
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+
+    /** A child that a stranger has filled or confused, but not ended, is replaced after this time. */
+    private static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private final PeerExchange exchange;
-    private final InetAddress listen;
-    private final Random random;
+    private final InetSocketAddress listen;
     private final PeerExchange.Sender localNetwork;
-    private final ChainId chain;
     private final String service;
-    private final String instance;
-    private final IoEventLoopGroup group = Transport.NIO.eventLoops(1, "p2p-mdns");
-    // event loop only
-    private final Set<Integer> joined = new HashSet<>();
+    private final ExecutorService threads = Executors.newFixedThreadPool(2, new DefaultThreadFactory("p2p-mdns", true));
+    // the supervising thread only
+    private Duration pause = FIRST_PAUSE;
     private List<InetAddress> lastAddresses = List.of();
-    private boolean answering;
-    private boolean warned;
+    private String lastWarning = "";
 
-    private MulticastDns(Identity identity, InetAddress listen, PeerExchange exchange, Random random) {
+    private MulticastDns(Identity identity, InetSocketAddress listen, PeerExchange exchange) {
         this.exchange = exchange;
         this.listen = listen;
-        PeerId own = identity.nodeKey().peerId();
-        this.localNetwork =
-                new PeerExchange.Sender(own, listen.isLoopbackAddress() ? listen : GROUP.getAddress(), true);
-        this.random = random;
-        this.chain = identity.chain();
-        this.service = service(chain);
-        this.instance = instance(own);
+        InetAddress source = listen.getAddress().isLoopbackAddress() ? listen.getAddress() : GROUP;
+        this.localNetwork = new PeerExchange.Sender(identity.nodeKey().peerId(), source, true);
+        this.service = service(identity.chain());
     }
 
-    private static String service(ChainId chain) {
-        return "_" + chain.hash().toHex().substring(0, CHAIN_DIGITS) + "._sub." + SERVICE;
-    }
-
-    private static String instance(PeerId peer) {
-        return peer + "." + SERVICE;
+    static String service(ChainId chain) {
+        return "_quorate-" + chain.hash().toHex().substring(0, CHAIN_DIGITS) + "._tcp.local.";
     }
 
     /**
-     * Starts to ask and to answer. If that is impossible here, this logs a line and changes nothing else.
+     * Starts to announce and to look. If that is impossible here, this logs a line and changes nothing else.
      *
-     * @param listen the address on which the node listens for peers; only its network is asked, or all if it is a wildcard
+     * @param listen where the node listens for peers; only that network is used, or all if the address is a wildcard
      */
-    public static MulticastDns start(Identity identity, InetAddress listen, PeerExchange exchange, Random random) {
-        MulticastDns started = new MulticastDns(identity, listen, exchange, random);
-        // Bound to the group's address, the socket gets nothing that was sent to this node alone, perhaps from afar.
-        new Bootstrap()
-                .group(started.group)
-                .channelFactory(() -> new NioDatagramChannel(SocketProtocolFamily.INET))
-                .option(ChannelOption.SO_REUSEADDR, true) // other programs on this machine use the port too
-                .option(ChannelOption.AUTO_READ, false)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_PACKET_BYTES))
-                .handler(started)
-                .bind(GROUP)
-                .addListener((ChannelFuture bound) -> {
-                    if (!bound.isSuccess()) {
-                        started.warn("port " + GROUP.getPort() + ": " + Transport.reason(bound.cause()));
-                    }
-                });
+    public static MulticastDns start(Identity identity, InetSocketAddress listen, PeerExchange exchange) {
+        MulticastDns started = new MulticastDns(identity, listen, exchange);
+        started.threads.execute(started::supervise);
         return started;
     }
 
-    private void warn(String reason) {
-        // A closed socket sends nothing, whatever the network.
-        if (!warned && !group.isShuttingDown()) {
-            warned = true;
-            LOG.warn("--mdns finds no peers here ({}): name some with --bootnodes", reason);
-        }
-    }
-
-    @Override
-    public void channelActive(ChannelHandlerContext ctx) {
-        ctx.read();
-        ask(ctx, FIRST_PAUSE_MS);
-        ctx.executor().scheduleWithFixedDelay(() -> followAddresses(ctx), 0, ADDRESS_CHECK_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Peers take a new address only from a record with a higher number. A question makes all send theirs. */
-    private void followAddresses(ChannelHandlerContext ctx) {
+    private void supervise() {
         try {
-            List<InetAddress> addresses = localAddresses();
-            if (!addresses.equals(lastAddresses)) {
-                lastAddresses = addresses;
-                exchange.renewOwn();
-                send(ctx, local -> question());
-            }
-        } catch (SocketException e) {
-            LOG.debug("no network interfaces", e);
-        }
-    }
-
-    private ByteBuf question() {
-        return encode(0, List.of(new DefaultDnsQuestion(service, DnsRecordType.PTR)));
-    }
-
-    private void ask(ChannelHandlerContext ctx, int pause) {
-        boolean sent = send(ctx, local -> question());
-        if (!sent) {
-            warn("nothing can be sent: no network interface takes multicast, or a firewall forbids it");
-        }
-        int next = sent ? Math.min(2 * pause, LONGEST_PAUSE_MS) : pause;
-        ctx.executor().schedule(() -> ask(ctx, next), pause / 2 + random.nextInt(pause), TimeUnit.MILLISECONDS);
-    }
-
-    /** Answers once for all questions of the last second. */
-    private void answerSoon(ChannelHandlerContext ctx) {
-        if (!answering) {
-            answering = true;
-            ctx.executor()
-                    .schedule(
-                            () -> send(ctx, local -> answer(chain, exchange.ownAt(local))),
-                            20 + random.nextInt(100),
-                            TimeUnit.MILLISECONDS);
-            ctx.executor().schedule(() -> answering = false, ANSWER_PAUSE_MS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** What a node answers to a question for its chain's service. */
-    static ByteBuf answer(ChainId chain, PeerRecord record) {
-        String service = service(chain);
-        String instance = instance(record.peer());
-        return encode(
-                ANSWER_FLAGS,
-                List.of(
-                        new DefaultDnsPtrRecord(service, DnsRecord.CLASS_IN, TTL_SECONDS, instance),
-                        new DefaultDnsRawRecord(instance, DnsRecordType.TXT, TTL_SECONDS, strings(record.encoded()))));
-    }
-
-    private static ByteBuf strings(byte[] record) {
-        ByteBuf strings = Unpooled.buffer();
-        for (int from = 0; from < record.length; from += MAX_PART_BYTES) {
-            int size = Math.min(MAX_PART_BYTES, record.length - from);
-            strings.writeByte(KEY.length + size).writeBytes(KEY).writeBytes(record, from, size);
-        }
-        return strings;
-    }
-
-    private static byte[] record(ByteBuf strings) {
-        ByteArrayOutputStream record = new ByteArrayOutputStream();
-        while (strings.isReadable()) {
-            byte[] string = new byte[strings.readUnsignedByte()];
-            strings.readBytes(string);
-            record.write(string, KEY.length, string.length - KEY.length);
-        }
-        return record.toByteArray();
-    }
-
-    /**
-     * Sends a message to each local network; false if that is impossible.
-     *
-     * @param message creates it for the network in which this node has the given address
-     */
-    private boolean send(ChannelHandlerContext ctx, Function<InetAddress, ByteBuf> message) {
-        boolean sent = false;
-        try {
-            for (InetAddress local : localAddresses()) {
-                NetworkInterface out = NetworkInterface.getByInetAddress(local);
-                // A network may go away at any time, and come back.
-                sent |= out != null && send((NioDatagramChannel) ctx.channel(), out, message.apply(local));
-            }
-        } catch (SocketException e) {
-            LOG.debug("no network interfaces", e);
-        }
-        return sent;
-    }
-
-    private boolean send(NioDatagramChannel channel, NetworkInterface out, ByteBuf message) {
-        try {
-            if (!joined.contains(out.getIndex())
-                    && channel.joinGroup(GROUP, out).isSuccess()) {
-                joined.add(out.getIndex());
-            }
-            channel.config().setNetworkInterface(out);
-            return channel.writeAndFlush(new DatagramPacket(message.retainedDuplicate(), GROUP))
-                    .isSuccess();
-        } catch (ChannelException e) {
-            LOG.debug("no multicast on {}", out, e);
-            return false;
-        }
-    }
-
-    private static ByteBuf encode(int flags, List<DnsRecord> content) {
-        boolean asks = flags == 0;
-        ByteBuf out = Unpooled.buffer().writeShort(0).writeShort(flags);
-        out.writeShort(asks ? content.size() : 0).writeShort(asks ? 0 : content.size());
-        out.writeInt(0);
-        try {
-            for (DnsRecord each : content) {
-                if (each instanceof DnsQuestion question) {
-                    DnsRecordEncoder.DEFAULT.encodeQuestion(question, out);
-                } else {
-                    DnsRecordEncoder.DEFAULT.encodeRecord(each, out);
+            while (!threads.isShutdown()) {
+                try {
+                    runChild();
+                } catch (IOException | ExecutionException e) {
+                    failed(Transport.reason(e));
                 }
             }
-        } catch (Exception e) {
-            throw new IllegalStateException("the encoder rejects " + content, e);
+        } catch (InterruptedException | RejectedExecutionException e) {
+            // closed
         }
-        return out;
     }
 
-    /** This node's address in each network to use, as it is now: a node may start before its network does. */
+    /** Runs one child until it ends, grows old, or the machine's addresses change. */
+    private void runChild() throws IOException, ExecutionException, InterruptedException {
+        List<InetAddress> addresses = localAddresses();
+        if (addresses.isEmpty()) {
+            pause = FIRST_PAUSE; // a node may start before its network does
+            failed("no network interface takes multicast");
+            return;
+        }
+        if (!addresses.equals(lastAddresses)) {
+            lastAddresses = addresses;
+            exchange.renewOwn(); // peers take a new address only from a record with a higher number
+        }
+        Process child = child(addresses).start();
+        try {
+            Future<String> lastWords = threads.submit(() -> read(child));
+            for (long checks = LIFETIME.dividedBy(ADDRESS_CHECK); checks > 0; checks--) {
+                if (child.waitFor(ADDRESS_CHECK.toMillis(), TimeUnit.MILLISECONDS)) {
+                    failed(lastWords.get());
+                    return;
+                }
+                if (!addresses.equals(localAddresses())) {
+                    break;
+                }
+            }
+            pause = FIRST_PAUSE;
+        } finally {
+            child.destroyForcibly();
+        }
+    }
+
+    private ProcessBuilder child(List<InetAddress> addresses) {
+        List<String> command = new ArrayList<>(List.of(
+                "nice", Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(JAVA_OPTIONS);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MulticastDnsMain.class.getName()));
+        command.addAll(List.of(service, String.valueOf(listen.getPort())));
+        for (InetAddress local : addresses) {
+            command.add(local.getHostAddress());
+            command.add(Base64.getEncoder().encodeToString(exchange.ownAt(local).encoded()));
+        }
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().retainAll(INHERITED);
+        return builder;
+    }
+
+    /** Takes the records that the child reports, until it ends. Returns why it ended. */
+    private String read(Process child) throws IOException {
+        String reason = "its process was ended";
+        try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(MulticastDnsMain.RECORD_LINE)) {
+                    take(line.substring(MulticastDnsMain.RECORD_LINE.length()));
+                } else {
+                    reason = line.contains("OutOfMemoryError") ? "a machine floods the network with names" : line;
+                }
+            }
+        }
+        return reason;
+    }
+
+    private void take(String record) {
+        try {
+            exchange.receiveLocal(localNetwork, Base64.getDecoder().decode(record));
+        } catch (IllegalArgumentException e) {
+            LOG.debug("a bad record on the local network: {}", e.getMessage());
+        }
+    }
+
+    /** Warns once for each reason, and waits ever longer. */
+    private void failed(String reason) throws InterruptedException {
+        // A signal that stops the node ends the child, too. That is no failure, so the warning waits for close.
+        Thread.sleep(FIRST_PAUSE.toMillis());
+        if (!reason.equals(lastWarning)) {
+            lastWarning = reason;
+            LOG.warn("--mdns finds no peers for now ({}): it tries again; or name some with --bootnodes", reason);
+        }
+        Thread.sleep(pause.minus(FIRST_PAUSE).toMillis());
+        pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    }
+
+    /** This node's address in each network to use, as it is now. */
     private List<InetAddress> localAddresses() throws SocketException {
-        if (!listen.isAnyLocalAddress()) {
-            return List.of(listen);
+        if (!listen.getAddress().isAnyLocalAddress()) {
+            return List.of(listen.getAddress());
         }
         List<InetAddress> addresses = new ArrayList<>();
         for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -293,50 +210,7 @@ public final class MulticastDns extends SimpleChannelInboundHandler<DatagramPack
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext ctx, DatagramPacket packet) {
-        try {
-            read(ctx, packet);
-        } catch (Exception e) { // the decoder declares all; anybody can send anything
-            LOG.debug("a malformed packet from {}", packet.sender(), e);
-        }
-    }
-
-    private void read(ChannelHandlerContext ctx, DatagramPacket packet) throws Exception {
-        ByteBuf in = Unpooled.copiedBuffer(packet.content()); // what is decoded from it need not be released
-        int flags = in.skipBytes(Short.BYTES).readUnsignedShort();
-        int questions = in.readUnsignedShort();
-        int answers = in.readUnsignedShort();
-        in.skipBytes(2 * Short.BYTES);
-        if (flags == 0 && questions == 1) {
-            if (isOurs(DnsRecordDecoder.DEFAULT.decodeQuestion(in))) {
-                answerSoon(ctx);
-            }
-        } else if (flags == ANSWER_FLAGS && questions == 0 && answers == 2) {
-            DnsRecord pointer = DnsRecordDecoder.DEFAULT.decodeRecord(in);
-            if (isOurs(pointer)
-                    && DnsRecordDecoder.DEFAULT.decodeRecord(in) instanceof DnsRawRecord text
-                    && !text.name().equalsIgnoreCase(instance)) {
-                exchange.receive(localNetwork, record(text.content()));
-            }
-        }
-    }
-
-    private boolean isOurs(@Nullable DnsRecord record) {
-        return record != null && record.name().equalsIgnoreCase(service);
-    }
-
-    @Override
-    public void channelReadComplete(ChannelHandlerContext ctx) {
-        ctx.executor().schedule(() -> ctx.read(), READ_PAUSE_MS, TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        LOG.debug("multicast failed", cause);
-    }
-
-    @Override
     public void close() {
-        group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        threads.shutdownNow();
     }
 }

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Creates the signed record of the addresses on which this node listens. This is the listen address, or, if
@@ -56,13 +57,13 @@ public final class OwnRecord {
     }
 
     /**
-     * A record for the network where this node has a local address. If the node finds out its addresses, it has only that
-     * one, and the next lower number: the record that a connection brings replaces it.
+     * A record for the network where this node has a local address. It has only that address and names no validator, so
+     * that it fits into one string of a DNS record. It has the next lower number: the record that a connection brings
+     * replaces it.
      */
     synchronized PeerRecord at(InetAddress local) {
-        return learnsAddresses
-                ? PeerRecord.sign(identity, record.number() - 1, List.of(Multiaddr.of(local, port)))
-                : record;
+        Identity peerOnly = new Identity(identity.nodeKey(), identity.chain(), identity.scheme(), Optional.empty());
+        return PeerRecord.sign(peerOnly, record.number() - 1, List.of(Multiaddr.of(local, port)));
     }
 
     /**

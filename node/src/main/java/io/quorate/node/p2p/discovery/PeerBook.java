@@ -137,6 +137,12 @@ public final class PeerBook {
                 && (known == null || known.record.number() < record.number());
     }
 
+    /** Whether the stored record of the peer has all addresses of this one. */
+    synchronized boolean hasAddresses(PeerRecord record) {
+        Entry known = entries.get(record.peer());
+        return known != null && known.record.addresses().containsAll(record.addresses());
+    }
+
     private synchronized boolean add(PeerRecord record, AddressRange source) {
         if (!isNews(record)) {
             return false; // another thread added it first

@@ -139,6 +139,16 @@ public final class PeerExchange {
         return new Received(toForward, answer);
     }
 
+    /**
+     * Handles a record from the local network. Such a record comes again and again, and names no validator. So it is
+     * ignored if the book has its address: it must neither use up the allowance, nor replace a validator's record.
+     */
+    void receiveLocal(Sender localNetwork, byte[] encoded) {
+        if (!PeerRecord.decode(encoded).stream().allMatch(book::hasAddresses)) {
+            receive(localNetwork, encoded);
+        }
+    }
+
     /** An answer costs its asker as much as if it had sent the records. */
     private List<PeerRecord> answer(Hash target, TokenBucket allowance) {
         for (int i = 0; i < NEAREST; i++) {

@@ -108,8 +108,8 @@ class LookUpTest {
                 }
             }
         }
-        nodes.forEach(node ->
-                node.peers.forEach(peer -> peer.receive(node, List.of(node.exchange.ownAt(node.listen.getAddress())))));
+        nodes.forEach(node -> node.peers.forEach(peer ->
+                peer.receive(node, node.exchange.recordsToSend(node.listen).subList(0, 1))));
 
         int seconds = 0;
         while (nodes.stream()

@@ -1,18 +1,17 @@
 package io.quorate.node.p2p.discovery;
 
+import static javax.jmdns.impl.constants.DNSRecordClass.CLASS_IN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBufUtil;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
 import io.quorate.node.p2p.TestPeer;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,16 +19,28 @@ import java.net.MulticastSocket;
 import java.net.NetworkInterface;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.util.Collections;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
+import javax.jmdns.impl.DNSOutgoing;
+import javax.jmdns.impl.DNSRecord;
+import javax.jmdns.impl.HostInfo;
+import javax.jmdns.impl.constants.DNSConstants;
+import javax.jmdns.impl.util.ByteWrangler;
 import org.junit.jupiter.api.Test;
 
 /** The loopback carries multicast, too. Each run has chains of its own, as several may run on one machine. */
 class MulticastDnsTest {
     private static final long RUN = ProcessHandle.current().pid();
     private static final InetSocketAddress GROUP = new InetSocketAddress("224.0.0.251", 5353);
+    private static final int TTL_SECONDS = 3_600;
+
+    private int names;
 
     private static ChainId chain(int number) {
         return new ChainId(
@@ -60,21 +71,15 @@ class MulticastDnsTest {
         ChainId chain = chain(3);
         Random random = new Random(5);
         try (TestPeer alice = start(1, chain);
-                MulticastSocket socket = new MulticastSocket()) {
-            socket.setOption(
-                    StandardSocketOptions.IP_MULTICAST_IF,
-                    NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress()));
-            for (int i = 0; i < 200; i++) {
-                byte[] noise = new byte[random.nextInt(100)];
-                random.nextBytes(noise);
-                send(socket, noise);
-                byte[] seed = new byte[32];
-                random.nextBytes(seed);
-                Identity invented = new Identity(NodeKey.of(seed), chain, SignatureSchemes.ed25519(), Optional.empty());
-                PeerRecord record = PeerRecord.sign(invented, 1, List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/9")));
-                send(socket, ByteBufUtil.getBytes(MulticastDns.answer(chain, record)));
-            }
-            alice.awaitThat(() -> alice.network().known() == PeerBook.MAX_HEARD_FROM_RANGE);
+                MulticastSocket socket = loopbackSocket()) {
+            alice.awaitThat(() -> {
+                for (int i = 0; i < 4; i++) {
+                    byte[] seed = new byte[32];
+                    random.nextBytes(seed);
+                    send(socket, announcement(chain, NodeKey.of(seed)));
+                }
+                return alice.network().known() == PeerBook.MAX_HEARD_FROM_RANGE;
+            });
             try (TestPeer bob = start(2, chain)) {
                 alice.awaitConnected(bob);
                 assertThat(alice.network().known()).isLessThanOrEqualTo(PeerBook.MAX_HEARD_FROM_RANGE + 1);
@@ -82,24 +87,98 @@ class MulticastDnsTest {
         }
     }
 
-    /** Multicast DNS allows 9,000 bytes, the headers of the network included. */
     @Test
-    void theProofOfAnyValidatorFitsIntoAPacket() {
-        for (String id : SignatureSchemes.IDS) {
-            SignatureScheme scheme = SignatureSchemes.byId(id).orElseThrow();
-            Signer validator = scheme.signer(new byte[scheme.seedLength()]);
-            Identity identity = new Identity(TestPeer.key(1), chain(4), scheme, Optional.of(validator));
-            List<Multiaddr> addresses = Collections.nCopies(
-                    PeerRecord.MAX_ADDRESSES, Multiaddr.parse("/dns4/" + "a.".repeat(110) + "example/tcp/30333"));
-            PeerRecord record = PeerRecord.sign(identity, 1, addresses);
+    void aFloodOfNamesEndsOnlyTheChildAndAnotherTakesItsPlace() throws IOException {
+        ChainId chain = chain(4);
+        try (TestPeer alice = start(1, chain);
+                MulticastSocket socket = loopbackSocket()) {
+            ProcessHandle first = awaitChild(alice, chain);
+            alice.awaitThat(() -> {
+                for (int i = 0; i < 10; i++) {
+                    send(socket, madeUpNames());
+                }
+                return !first.isAlive();
+            });
 
-            assertThat(MulticastDns.answer(chain(4), record).readableBytes())
-                    .as(id)
-                    .isLessThan(8_900);
+            try (TestPeer bob = start(2, chain)) {
+                alice.awaitConnected(bob);
+            }
         }
     }
 
-    private static void send(MulticastSocket socket, byte[] content) throws IOException {
-        socket.send(new DatagramPacket(content, content.length, GROUP));
+    @Test
+    void theChildEndsWithItsNode() throws IOException {
+        ChainId chain = chain(5);
+        TestPeer alice = start(1, chain);
+        ProcessHandle child;
+        try (alice) {
+            child = awaitChild(alice, chain);
+        }
+
+        alice.awaitThat(() -> !child.isAlive());
+    }
+
+    private static ProcessHandle awaitChild(TestPeer node, ChainId chain) {
+        node.awaitThat(() -> child(chain).isPresent());
+        return child(chain).orElseThrow();
+    }
+
+    /** Java cuts a long command line short, so this reads it from Linux. */
+    private static Optional<ProcessHandle> child(ChainId chain) {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> {
+                    try {
+                        return Files.readString(Path.of("/proc", String.valueOf(child.pid()), "cmdline"))
+                                .contains(MulticastDns.service(chain));
+                    } catch (IOException ended) {
+                        return false;
+                    }
+                })
+                .findAny();
+    }
+
+    private static MulticastSocket loopbackSocket() throws IOException {
+        MulticastSocket socket = new MulticastSocket();
+        socket.setOption(
+                StandardSocketOptions.IP_MULTICAST_IF,
+                NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress()));
+        return socket;
+    }
+
+    private static List<DNSRecord> announcement(ChainId chain, NodeKey key) {
+        Identity invented = new Identity(key, chain, SignatureSchemes.ed25519(), Optional.empty());
+        PeerRecord record = PeerRecord.sign(invented, 1, List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/9")));
+        byte[] text = ByteWrangler.textFromProperties(
+                Map.of(MulticastDnsMain.RECORD_KEY, Base64.getEncoder().encodeToString(record.encoded())));
+        String service = MulticastDns.service(chain);
+        String name = key.peerId() + "." + service;
+        HostInfo host = HostInfo.newHostInfo(InetAddress.getLoopbackAddress(), null, "stranger");
+        return List.of(
+                new DNSRecord.Service(name, CLASS_IN, true, TTL_SECONDS, 0, 0, 9, host.getName()),
+                new DNSRecord.Text(name, CLASS_IN, true, TTL_SECONDS, text),
+                host.answers(CLASS_IN, true, TTL_SECONDS).iterator().next(),
+                new DNSRecord.Pointer(service, CLASS_IN, false, TTL_SECONDS, name));
+    }
+
+    private List<DNSRecord> madeUpNames() {
+        String domain = ("." + "a".repeat(60)).repeat(3) + ".local.";
+        return Stream.<DNSRecord>generate(
+                        () -> new DNSRecord.Text(++names + domain, CLASS_IN, false, TTL_SECONDS, new byte[1]))
+                .limit(300)
+                .toList();
+    }
+
+    private static void send(MulticastSocket socket, List<DNSRecord> records) {
+        try {
+            DNSOutgoing answer = new DNSOutgoing(DNSConstants.FLAGS_QR_RESPONSE, true, DNSConstants.MAX_MSG_ABSOLUTE);
+            for (DNSRecord record : records) {
+                answer.addAnswer(record, 0);
+            }
+            byte[] packet = answer.data();
+            socket.send(new DatagramPacket(packet, packet.length, GROUP));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

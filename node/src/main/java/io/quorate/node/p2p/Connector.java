@@ -39,7 +39,6 @@ import io.quorate.node.transport.AcceptLimit;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -161,8 +160,7 @@ final class Connector implements AutoCloseable {
             findValidators(environment.config().times().redialFirst().toMillis(), 0);
         }
         if (environment.config().mdns()) {
-            InetAddress listen = address().getAddress();
-            mdns = Optional.of(MulticastDns.start(environment.identity(), listen, environment.peerExchange(), random));
+            mdns = Optional.of(MulticastDns.start(environment.identity(), address(), environment.peerExchange()));
         }
     }
 
@@ -308,6 +306,13 @@ final class Connector implements AutoCloseable {
         SslHandler ssl = context.newHandler(channel.alloc());
         ssl.setHandshakeTimeoutMillis(0); // the handshake's timeout includes TLS
         ssl.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MS);
+        // Once the peer has ended TLS, Netty keeps whatever else it sends. This close does not wait for TLS.
+        ssl.sslCloseFuture().addListener(ended -> {
+            ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (first != null) {
+                first.close();
+            }
+        });
         channel.pipeline()
                 .addLast(strangerTime.new Brake(reading -> isStranger(reading, unknown)))
                 .addLast(ssl)

@@ -440,4 +440,20 @@ class HostilePeerTest {
             assertThat(full.network().bans()).isEmpty();
         }
     }
+
+    /** TLS takes no bytes after that, so all that the peer sends from then on would pile up in front of it. */
+    @Test
+    void aPeerThatEndsTlsButNotTcpIsDisconnectedAtOnce() throws IOException {
+        Duration never = Duration.ofHours(1);
+        try (TestPeer alice = TestPeer.start(1, config -> config.withTimes(TestPeer.timeouts(never, never)));
+                RawPeer beforeHello = new RawPeer(8, alice.socket());
+                RawPeer afterHello = new RawPeer(9, alice.socket()).handshake()) {
+            alice.await(Event.Connected.class, event -> true);
+            beforeHello.closeNotify();
+            afterHello.closeNotify();
+
+            alice.await(Event.Disconnected.class, event -> true);
+            alice.awaitThat(() -> alice.network().handshakes() == 0);
+        }
+    }
 }

@@ -35,7 +35,10 @@ final class RawPeer implements AutoCloseable {
     private static final int TIMEOUT_MS = 30_000;
 
     private final NodeKey key;
-    private final Socket tcp = new Socket();
+    private final Socket tcp = new Socket() {
+        @Override
+        public void shutdownOutput() {} // see closeNotify
+    };
     private final SSLSocket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
@@ -80,6 +83,11 @@ final class RawPeer implements AutoCloseable {
     void send(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
+    }
+
+    /** Ends what this peer sends by TLS, but leaves the TCP connection open. */
+    void closeNotify() throws IOException {
+        socket.shutdownOutput();
     }
 
     /** Reads the next frame and returns its kind. */

@@ -2,15 +2,13 @@ package io.quorate.node.http;
 
 import io.quorate.node.transport.AddressRange;
 import io.quorate.node.transport.Origin;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * A fixed number of slots, for connections or other resources, shared fairly among clients. One client may use all slots
@@ -31,9 +29,13 @@ public final class SlotPool {
     /** Clients on this machine have this part of the slots to themselves. */
     private static final int LOCAL_DIVISOR = 10;
 
+    private static final Count NO_SLOTS = new Count();
+
     private final int limit;
     private final LongSupplier nanos;
-    private final Set<Slot> taken = new HashSet<>();
+    private final Set<Slot> taken = new LinkedHashSet<>();
+    private final Map<AddressRange, Count> networks = new HashMap<>();
+    private final Map<Origin, Count> hosts = new HashMap<>();
 
     /**
      * Creates a pool of free slots.
@@ -45,17 +47,36 @@ public final class SlotPool {
         this.nanos = nanos;
     }
 
+    /** In the order in which slots are evicted. */
+    private enum State {
+        ENDED,
+        IDLE,
+        IN_USE
+    }
+
+    /** The number of slots of an address range. Slots point to it, so that an eviction needs no look-up for each. */
+    private static final class Count {
+        private int slots;
+    }
+
     /** A slot in use by one client. A new slot is idle until {@link #use} is called. */
     public final class Slot {
         private final Origin from;
+        private final boolean local;
         private final Runnable close;
-        private boolean inUse;
-        private boolean ended;
+        private final Count network;
+        private final Count host;
+        private State state = State.IDLE;
         private long since = nanos.getAsLong();
 
         private Slot(Origin from, Runnable close) {
             this.from = from;
+            this.local = from.equals(Origin.LOOPBACK);
             this.close = close;
+            this.network = networks.computeIfAbsent(from.network(), first -> new Count());
+            this.host = hosts.computeIfAbsent(from, first -> new Count());
+            network.slots++;
+            host.slots++;
         }
 
         /** Where the client is. */
@@ -65,25 +86,39 @@ public final class SlotPool {
 
         /** Marks the slot as in use or idle from now on. */
         public void use(boolean now) {
-            synchronized (SlotPool.this) {
-                inUse = now && !ended;
-                since = nanos.getAsLong();
-            }
+            enter(now ? State.IN_USE : State.IDLE);
         }
 
         /** Marks the slot as one whose resource will never be used again, but is not free yet. */
         void end() {
+            enter(State.ENDED);
+        }
+
+        private void enter(State next) {
             synchronized (SlotPool.this) {
-                ended = true;
-                use(false);
+                state = state == State.ENDED ? state : next;
+                since = nanos.getAsLong();
             }
         }
 
         /** Returns the slot to the pool. Does nothing if the pool has it already. */
         public void release() {
             synchronized (SlotPool.this) {
-                taken.remove(this);
+                if (taken.remove(this)) {
+                    networks.compute(from.network(), (range, count) -> --network.slots == 0 ? null : network);
+                    hosts.compute(from, (origin, count) -> --host.slots == 0 ? null : host);
+                }
             }
+        }
+
+        private boolean goesBefore(Slot other) {
+            if (network.slots != other.network.slots) {
+                return network.slots > other.network.slots;
+            }
+            if (host.slots != other.host.slots) {
+                return host.slots > other.host.slots;
+            }
+            return state == other.state ? since - other.since < 0 : state.compareTo(other.state) < 0;
         }
     }
 
@@ -93,7 +128,7 @@ public final class SlotPool {
      * @param close called when the slot is evicted; must close the resource and return at once
      */
     public Optional<Slot> take(Origin from, Runnable close) {
-        Slot slot = new Slot(from, close);
+        Slot slot;
         Optional<Slot> victim = Optional.empty();
         synchronized (this) {
             if (taken.size() >= limit) {
@@ -101,60 +136,39 @@ public final class SlotPool {
                 if (victim.isEmpty()) {
                     return Optional.empty();
                 }
-                taken.remove(victim.get());
+                victim.get().release();
             }
+            slot = new Slot(from, close);
             taken.add(slot);
         }
         victim.ifPresent(evicted -> evicted.close.run());
         return Optional.of(slot);
     }
 
+    /** Anybody can cause this as often as it can connect, so it must be cheap. */
     private Optional<Slot> victim(Origin from) {
-        List<Slot> local = where(slot -> slot.from.equals(Origin.LOOPBACK));
-        List<Slot> remote = where(slot -> !slot.from.equals(Origin.LOOPBACK));
         boolean isLocal = from.equals(Origin.LOOPBACK);
+        int local = hosts.getOrDefault(Origin.LOOPBACK, NO_SLOTS).slots;
         int reserved = limit / LOCAL_DIVISOR;
-        if (isLocal && local.size() < reserved) {
-            return longest(largest(remote, slot -> slot.from.network()));
+        if (isLocal && local < reserved) {
+            return first(slot -> !slot.local);
         }
-        List<Slot> within = isLocal || local.size() > reserved ? List.copyOf(taken) : remote;
-        List<Slot> network = where(slot -> slot.from.network().equals(from.network()));
-        if (most(within, slot -> slot.from.network()) > network.size()) {
-            return longest(largest(largest(within, slot -> slot.from.network()), slot -> slot.from.host()));
+        boolean evictsLocal = isLocal || local > reserved;
+        Count network = networks.getOrDefault(from.network(), NO_SLOTS);
+        Count host = hosts.getOrDefault(from, NO_SLOTS);
+        return first(slot -> slot.network.slots > network.slots
+                ? evictsLocal || !slot.local
+                : slot.network == network
+                        && (slot.host.slots > host.slots || (slot.host == host && slot.state != State.IN_USE)));
+    }
+
+    private Optional<Slot> first(Predicate<Slot> candidate) {
+        Slot first = null;
+        for (Slot slot : taken) {
+            if (candidate.test(slot) && (first == null || slot.goesBefore(first))) {
+                first = slot;
+            }
         }
-        List<Slot> host = where(slot -> slot.from.equals(from));
-        return longest(
-                most(network, slot -> slot.from.host()) > host.size()
-                        ? largest(network, slot -> slot.from.host())
-                        : host.stream().filter(slot -> !slot.inUse).toList());
-    }
-
-    private List<Slot> where(Predicate<Slot> wanted) {
-        return taken.stream().filter(wanted).toList();
-    }
-
-    /** The number of slots of the range with the most. */
-    private static int most(List<Slot> slots, Function<Slot, AddressRange> range) {
-        return slots.stream().collect(Collectors.groupingBy(range)).values().stream()
-                .mapToInt(List::size)
-                .max()
-                .orElse(0);
-    }
-
-    /** The slots of the ranges with the most. */
-    private static List<Slot> largest(List<Slot> slots, Function<Slot, AddressRange> range) {
-        int most = most(slots, range);
-        return slots.stream().collect(Collectors.groupingBy(range)).values().stream()
-                .filter(group -> group.size() == most)
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private Optional<Slot> longest(List<Slot> candidates) {
-        long now = nanos.getAsLong();
-        return candidates.stream()
-                .min(Comparator.comparing((Slot slot) -> !slot.ended)
-                        .thenComparing(slot -> slot.inUse)
-                        .thenComparing(slot -> slot.since - now));
+        return Optional.ofNullable(first);
     }
 }

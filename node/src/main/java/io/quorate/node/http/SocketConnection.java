@@ -131,7 +131,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         } else {
             pipeline.addAfter(lingering.name(), null, new ReceivedBytes());
         }
-        pipeline.addLast(new Utf8FrameValidator()).addLast(this);
+        // The validator must not write close frames: no queue would count them.
+        pipeline.addLast(new Utf8FrameValidator(false)).addLast(this);
         if (channel.isActive()) {
             queued.open();
             pings = every(limits.ping().toMillis(), this::ping);
@@ -415,6 +416,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        discarding = true;
         if (cause instanceof TooLongFrameException) {
             tooLong();
         } else if (cause instanceof CorruptedWebSocketFrameException corrupted) {

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.node.transport.Origin;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +29,23 @@ public final class JsonRpc {
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
+    private final LongSupplier cpuNanos;
 
     /**
      * Creates a dispatcher for these methods.
      *
      * @param maxBatch maximum number of calls in one body
+     * @param cpuNanos processor time used by the calling thread, in nanoseconds
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(Collection<RpcMethod> methods, int maxBatch) {
+    public JsonRpc(Collection<RpcMethod> methods, int maxBatch, LongSupplier cpuNanos) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
             }
         }
         this.maxBatch = maxBatch;
+        this.cpuNanos = cpuNanos;
     }
 
     /**
@@ -49,11 +55,31 @@ public final class JsonRpc {
      */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller) {
         CallBatch callBatch = new CallBatch();
+        BooleanSupplier timeIsUp = timeLimit(caller);
         try {
-            return answer(body, new ResponseLimit(caller), (method, params) -> run(method, params, caller, callBatch));
+            return answer(
+                    body,
+                    new ResponseLimit(caller),
+                    (method, params) -> timeIsUp.getAsBoolean()
+                            ? failed(notDone("the calls before it took all the time that one request may take"))
+                            : run(method, params, caller, callBatch));
         } finally {
             callBatch.started();
         }
+    }
+
+    /** Work is charged after each body, so one body of another machine must not keep a worker for long. */
+    private BooleanSupplier timeLimit(Caller caller) {
+        if (caller.from().equals(Origin.LOOPBACK)) {
+            return () -> false;
+        }
+        long begin = cpuNanos.getAsLong();
+        return () -> cpuNanos.getAsLong() - begin > WorkBudget.BURST_NANOS;
+    }
+
+    private static RpcError notDone(String reason) {
+        return RpcError.of(ErrorCode.OVERLOADED, "not done: " + reason + "; ask for less at a time")
+                .with("done", false);
     }
 
     /** Answers every call of a body with this error, without running any. */
@@ -197,10 +223,8 @@ public final class JsonRpc {
         }
         boolean notification = id.isMissingNode();
         if (limit.exceeded()) {
-            RpcAnswer<JsonNode> refused = new RpcAnswer.Failure<>(RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "not done: the answers before it took all the room there is; ask for less at a time")
-                    .with("done", false));
+            RpcAnswer<JsonNode> refused =
+                    new RpcAnswer.Failure<>(notDone("the answers before it took all the room there is"));
             return CompletableFuture.completedFuture(serialized(limit, echoed, notification, refused));
         }
         return runner.run(request.path("method").textValue(), request.path("params"))

@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
 import io.quorate.node.transport.Origin;
@@ -309,5 +310,16 @@ class SocketConnectionTest {
         assertThat(memory.metric().usedHeapMemory()).isLessThan(1_000);
         channel.writeInbound(memory.buffer().writeByte('k'));
         assertThat(channel.<TextWebSocketFrame>readInbound().text()).isEqualTo("ok");
+    }
+
+    @Test
+    void textThatIsNoUtf8IsAnsweredByOneCloseFrameHoweverOftenItComes() {
+        Peer peer = new Peer(false);
+        for (int i = 0; i < 10; i++) {
+            peer.channel.writeInbound(new TextWebSocketFrame(Unpooled.wrappedBuffer(new byte[] {-1})));
+        }
+        peer.channel.runPendingTasks();
+
+        assertThat(peer.closedWith).containsExactly(WebSocketCloseStatus.INVALID_PAYLOAD_DATA.code());
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.quorate.node.http.ByteBudget;
 import io.quorate.node.transport.Origin;
@@ -56,7 +57,8 @@ class JsonRpcStandardTest {
                     method("overflow", List.of(), values -> {
                         throw new StackOverflowError("on purpose");
                     })),
-            100);
+            100,
+            () -> called.size() * WorkBudget.BURST_NANOS / 10);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(
@@ -381,5 +383,23 @@ class JsonRpcStandardTest {
             assertThat(answer.at("/id").intValue()).isEqualTo(1);
             assertThat(log.lines()).anyMatch(line -> line.contains("unexpected exception"));
         }
+    }
+
+    /** Here each call takes a tenth of a second. */
+    @Test
+    void aBatchOfAnotherMachineEndsAfterASecondOfWork() {
+        String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
+                .toString();
+        Caller remote = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0));
+
+        byte[] answers = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote)
+                .join()
+                .orElseThrow();
+
+        assertThat(called).hasSize(11);
+        assertThat(RpcHarness.parse(new String(answers, StandardCharsets.UTF_8)).at("/11/error/data/done"))
+                .isEqualTo(BooleanNode.FALSE);
+        answer(batch);
+        assertThat(called).hasSize(11 + 100);
     }
 }

@@ -66,4 +66,12 @@ class WorkBudgetTest {
         nanos += 30 * SECOND;
         assertThat(budget.waitNanos(HEAVY)).isZero();
     }
+
+    @Test
+    void manyClientsPayInFullForASecondOfWorkEach() {
+        for (int i = 0; i < 100; i++) {
+            work(Origin.named("greedy" + i), SECOND);
+        }
+        assertThat(budget.waitNanos(Origin.named("greedy99"))).isEqualTo(199 * SECOND);
+    }
 }

@@ -79,7 +79,7 @@ public final class RpcServer implements AutoCloseable {
         List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
                 .toList();
         JsonRpc rpc = new JsonRpc(
-                Discovery.withDiscovery(all, version()), config.calls().batch());
+                Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos());
         ByteBudget held = new ByteBudget(config.http().heldBytesInAll());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
@@ -145,7 +145,10 @@ public final class RpcServer implements AutoCloseable {
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
         RpcError error =
                 RpcError.of(ErrorCode.OVERLOADED, "the node has more calls than it can serve: try again later");
-        return body.length <= SMALL_BODY ? rpc.refuse(body, error) : JsonRpc.refuseUnread(error);
+        // Nobody pays for a refusal, so it must be cheap: a batch of 200 bytes would get 100 errors.
+        return body.length <= SMALL_BODY && body.length > 0 && body[0] == '{'
+                ? rpc.refuse(body, error)
+                : JsonRpc.refuseUnread(error);
     }
 
     /** Routes requests. */

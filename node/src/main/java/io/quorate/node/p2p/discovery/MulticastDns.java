@@ -137,6 +137,7 @@ public final class MulticastDns implements AutoCloseable {
                 }
             }
             pause = FIRST_PAUSE;
+            lastWarning = "";
         } finally {
             child.destroyForcibly();
         }

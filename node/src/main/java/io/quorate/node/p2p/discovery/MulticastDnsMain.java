@@ -50,7 +50,9 @@ final class MulticastDnsMain {
         String failure = "no network interface takes multicast";
         for (int i = 2; i < arguments.length; i += 2) {
             try {
-                networks.add(announce(InetAddress.getByName(arguments[i]), service, port, arguments[i + 1]));
+                // Without a name, JmDNS would wait for a reverse look-up.
+                byte[] local = InetAddress.getByName(arguments[i]).getAddress();
+                networks.add(announce(InetAddress.getByAddress("quorate", local), service, port, arguments[i + 1]));
                 own.add(arguments[i + 1]);
             } catch (IOException e) {
                 failure = "UDP port 5353: " + e.getMessage();

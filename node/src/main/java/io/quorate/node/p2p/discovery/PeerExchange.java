@@ -141,10 +141,11 @@ public final class PeerExchange {
 
     /**
      * Handles a record from the local network. Such a record comes again and again, and names no validator. So it is
-     * ignored if the book has its address: it must neither use up the allowance, nor replace a validator's record.
+     * ignored if the book has its address or a newer record: it must neither use up the allowance, nor replace a validator's record.
      */
     void receiveLocal(Sender localNetwork, byte[] encoded) {
-        if (!PeerRecord.decode(encoded).stream().allMatch(book::hasAddresses)) {
+        if (!PeerRecord.decode(encoded).stream()
+                .allMatch(record -> book.hasAddresses(record) || !book.isNews(record))) {
             receive(localNetwork, encoded);
         }
     }

@@ -1,8 +1,9 @@
 package io.quorate.node.p2p;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannelConfig;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,8 +30,8 @@ final class StrangerTime {
     /** One read is held, as a rule. But when a connection ends, epoll reads all that the kernel has of it. */
     static final int MAX_HELD_READS = 8;
 
-    /** What the kernel may hold of a stranger that had to wait. By itself it would allow up to 32 MB. */
-    private static final int RECEIVE_BUFFER_BYTES = 128 << 10;
+    /** The kernel lets the buffer of a peer that sends much grow to 32 MB. A stranger's is fixed once it exceeds this. */
+    static final int MAX_RECEIVE_BUFFER_BYTES = 512 << 10;
 
     /** A handshake takes fewer reads. A validator counts as a stranger until then, and must keep its buffer. */
     private static final int HANDSHAKE_READS = 16;
@@ -93,9 +94,20 @@ final class StrangerTime {
                 held.add(bytes);
             } else if (stranger.test(context)) {
                 held.add(bytes);
+                limitReceiveBuffer(context.channel());
                 passHeld(context);
             } else {
                 context.fireChannelRead(bytes);
+            }
+        }
+
+        /** A fixed buffer never grows again. So a node that sends little, and may join the validators, keeps its own. */
+        private void limitReceiveBuffer(Channel channel) {
+            if (reads > HANDSHAKE_READS
+                    && channel.isActive()
+                    && channel.config() instanceof SocketChannelConfig socket
+                    && socket.getReceiveBufferSize() > MAX_RECEIVE_BUFFER_BYTES) {
+                socket.setReceiveBufferSize(MAX_RECEIVE_BUFFER_BYTES / 2); // Linux doubles it
             }
         }
 
@@ -115,9 +127,6 @@ final class StrangerTime {
                 long wait = budget.waitNanos(begin);
                 if (wait > 0) {
                     context.channel().config().setAutoRead(false);
-                    if (reads > HANDSHAKE_READS && context.channel().isActive()) {
-                        context.channel().config().setOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
-                    }
                     var unused = context.executor().schedule(() -> goOn(context), wait, TimeUnit.NANOSECONDS);
                     return;
                 }

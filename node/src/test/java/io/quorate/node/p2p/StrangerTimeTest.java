@@ -2,12 +2,20 @@ package io.quorate.node.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.AttributeKey;
+import io.quorate.node.transport.Transport;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -118,5 +126,31 @@ class StrangerTimeTest {
         assertThat(reads).filteredOn(bytes -> bytes.refCnt() > 0).hasSizeLessThanOrEqualTo(StrangerTime.MAX_HELD_READS);
         stranger.runPendingTasks();
         assertThat(stranger.isOpen()).isFalse();
+    }
+
+    /** Behind a gap in the stream a stranger can fill that buffer, and the node never gets to read it. */
+    @Test
+    void theReceiveBufferOfAStrangerStaysSmallThoughItNeverHasToWait() throws Exception {
+        EventLoopGroup group = Transport.BEST.eventLoops(1, "test");
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Channel channel = new Bootstrap()
+                    .group(group)
+                    .channel(Transport.BEST.connecting())
+                    .handler(new StrangerTime(() -> 0, context -> "one").new Brake(context -> true))
+                    .connect(server.getLocalSocketAddress())
+                    .sync()
+                    .channel();
+            try (Socket stranger = server.accept()) {
+                byte[] megabyte = new byte[1 << 20];
+                for (int i = 0; i < 500; i++) {
+                    stranger.getOutputStream().write(megabyte);
+                }
+
+                assertThat(channel.config().getOption(ChannelOption.SO_RCVBUF))
+                        .isLessThanOrEqualTo(StrangerTime.MAX_RECEIVE_BUFFER_BYTES);
+            }
+        } finally {
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+        }
     }
 }

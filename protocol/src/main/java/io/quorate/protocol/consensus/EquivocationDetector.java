@@ -193,6 +193,9 @@ final class EquivocationDetector {
                 continue;
             }
             Signers voters = reported.voters();
+            if (voters.setSize() != epoch.get().set().size()) {
+                continue; // anybody can name a thousand voters
+            }
             for (int i = voters.nextAfter(-1); i >= 0; i = voters.nextAfter(i)) {
                 against(epoch.get(), new ValidatorIndex(i), subject).ifPresent(votes::add);
                 if (votes.size() == ANSWERS) {

@@ -135,4 +135,24 @@ class SplitVotesTest {
 
         assertThat(solo.sent(Message.VoteMessage.class)).isEmpty();
     }
+
+    @Test
+    void votersOfALargerSetAreNotSearched() {
+        decide();
+        solo.votes(finalizes(1, 0, red), LIAR).sent.clear();
+        VoteHoldings madeUp = new VoteHoldings(nullifies(1), Signers.none(1_000).with(new ValidatorIndex(LIAR)));
+
+        solo.from(
+                1,
+                new Message.StatusMessage(new Status(
+                        round(2),
+                        new Height(1),
+                        round(1),
+                        List.of(),
+                        Signers.none(chain.set.size()),
+                        List.of(madeUp))));
+
+        assertThat(solo.sent(Message.VoteMessage.class))
+                .noneMatch(sent -> sent.vote().validator().equals(new ValidatorIndex(LIAR)));
+    }
 }

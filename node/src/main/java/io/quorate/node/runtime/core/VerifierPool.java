@@ -276,7 +276,8 @@ public final class VerifierPool implements AutoCloseable {
             return false;
         }
         if (!(input.get() instanceof Input.Received received)) {
-            inbox.offer(from, Inbox.Lane.CONSENSUS, input.get(), true, () -> {});
+            // A stranger's faults must not take the room of validators' votes.
+            inbox.offer(from, lane == Inbox.Lane.STRANGERS ? lane : Inbox.Lane.CONSENSUS, input.get(), true, () -> {});
             return false;
         }
         if (received.isRepeated()) {

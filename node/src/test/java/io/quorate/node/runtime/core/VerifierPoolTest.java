@@ -15,6 +15,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.Block;
@@ -468,5 +469,18 @@ class VerifierPoolTest {
             assertThat(checker).isNotNull();
             assertThat(checker.getName()).startsWith("stranger-verifier");
         }
+    }
+
+    @Test
+    void theFaultsOfAStrangerWaitBehindTheVotesOfValidators() {
+        Vote ofNobody = new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(99), Signature.of(new byte[64]));
+        verifierPool.receive(EVE, new Message.VoteMessage(ofNobody));
+        while (inbox.isEmpty()) {
+            Thread.onSpinWait();
+        }
+        verifierPool.receive(BOB, vote(1, 1));
+
+        assertThat(inbox.poll()).isInstanceOf(Input.Received.class);
+        assertThat(inbox.poll()).isInstanceOf(Input.Rejected.class);
     }
 }

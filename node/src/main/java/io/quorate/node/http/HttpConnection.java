@@ -272,6 +272,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void write(ChannelHandlerContext context, HttpAnswer answer) {
+        if (!context.channel().isActive()) {
+            answer.finished().run(); // to write it would cost a copy, and a caller can leave any number of requests
+            return;
+        }
         keepAlive &= !draining.getAsBoolean();
         var unused = context.writeAndFlush(response(answer, keepAlive)).addListener(written -> {
             answer.finished().run();

@@ -53,7 +53,13 @@ public final class MetricsServer implements AutoCloseable {
         scraper.allowCoreThreadTimeOut(true);
         try {
             return new MetricsServer(
-                    HttpServer.start("metrics-io", 1, bind, LIMITS, new Service(new Scraper(scraper, scrape))),
+                    HttpServer.start(
+                            "metrics-io",
+                            1,
+                            bind,
+                            LIMITS,
+                            new Service(new SharedReading<>(
+                                    scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)))),
                     scraper);
         } catch (IOException e) {
             scraper.shutdownNow();
@@ -90,7 +96,7 @@ public final class MetricsServer implements AutoCloseable {
         scraper.shutdownNow();
     }
 
-    private record Service(Scraper scraper) implements HttpService {
+    private record Service(SharedReading<byte[]> metrics) implements HttpService {
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
             if (!head.path().equals(PATH)) {
@@ -111,9 +117,7 @@ public final class MetricsServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             try {
-                return scraper.scrape()
-                        .thenApply(text -> HttpAnswer.of(
-                                HttpResponseStatus.OK, CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8)));
+                return metrics.next().thenApply(text -> HttpAnswer.of(HttpResponseStatus.OK, CONTENT_TYPE, text));
             } catch (RejectedExecutionException e) {
                 return CompletableFuture.completedFuture(
                         HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the node is stopping"));

@@ -10,6 +10,9 @@ public final class ThrottledCalls {
     /** A delayed call outlives its connection, so the limit on connections is no limit on them. */
     private static final int MAX_DELAYED = 1_024;
 
+    /** A caller would not wait longer, and its call would keep a place from others. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
     private final Workers workers;
     private final WorkBudget budget;
     private final Semaphore localPlaces = new Semaphore(MAX_DELAYED);
@@ -24,7 +27,7 @@ public final class ThrottledCalls {
     /**
      * Queues a call.
      *
-     * @param refuse runs instead of the call if the queue is full, or too many calls are delayed
+     * @param refuse runs instead of the call if the queue is full, too many calls are delayed, or the delay would be long
      */
     public void run(Origin from, Runnable call, Runnable refuse) {
         // Checked by the worker, not when queued: earlier calls of the client may have used up its budget meanwhile.
@@ -48,7 +51,7 @@ public final class ThrottledCalls {
 
     private void retry(Duration wait, Origin from, Runnable call, Runnable refuse) {
         Semaphore places = from.equals(Origin.LOOPBACK) ? localPlaces : remotePlaces;
-        if (!places.tryAcquire()) {
+        if (wait.compareTo(MAX_DELAY) > 0 || !places.tryAcquire()) {
             refuse.run();
             return;
         }

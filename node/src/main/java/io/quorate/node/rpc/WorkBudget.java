@@ -13,9 +13,11 @@ import java.util.Map;
 public final class WorkBudget {
     static final long BURST_NANOS = 1_000_000_000;
 
-    /** Maximum debt of a client, so that it is served again soon after a time of high load. A second of work is
-     * always charged in full, or many clients together would get more than their half core. */
-    private static final long MAX_DEBT_NANOS = 30 * BURST_NANOS;
+    /**
+     * Maximum debt of a client, so that it is served again soon after a time of high load. It is the price of one longest
+     * request among a hundred clients; with less, they would get more than their half core.
+     */
+    private static final long MAX_DEBT_NANOS = 200 * BURST_NANOS;
 
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
@@ -71,7 +73,7 @@ public final class WorkBudget {
         }
         long price = account.equals(Origin.LOOPBACK) ? 1 : remotePrice(account.network());
         long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + times * price * (cpuNanos() - before);
-        paidOffAt.put(account, now + Math.min(debt, Math.max(MAX_DEBT_NANOS, price * BURST_NANOS)));
+        paidOffAt.put(account, now + Math.min(debt, MAX_DEBT_NANOS));
     }
 
     /** Networks share the time equally, and so do the clients of one network. */

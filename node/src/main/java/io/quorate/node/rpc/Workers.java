@@ -66,9 +66,13 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    /** Runs a short task without queueing behind calls; false if the threads are stopped. */
-    public boolean soon(Runnable small) {
-        return execute(timers, small);
+    /**
+     * Runs a short task without queueing behind calls.
+     *
+     * @throws RejectedExecutionException if the threads are stopped
+     */
+    public void soon(Runnable small) {
+        timers.execute(small);
     }
 
     private static boolean execute(Executor executor, Runnable task) {

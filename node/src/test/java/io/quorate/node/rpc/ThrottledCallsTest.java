@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ThrottledCallsTest {
     @Test
     void onlySoManyCallsWaitForTheDebtsOfTheirClients() {
-        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 60_000_000_000L));
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 10_000_000_000L));
         Origin stranger = Origin.named("stranger");
         budget.charge(stranger, 0, 1);
         AtomicInteger refused = new AtomicInteger();
@@ -24,6 +24,21 @@ class ThrottledCallsTest {
             workers.run(stranger, () -> afterAll.complete(refused.get()), () -> afterAll.cancel(false));
 
             assertThat(afterAll.join()).isEqualTo(2_000 - 1_024);
+        }
+    }
+
+    @Test
+    void aCallThatWouldWaitForMinutesIsRefusedAtOnce() {
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 60_000_000_000L));
+        Origin stranger = Origin.named("stranger");
+        budget.charge(stranger, 0, 1);
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        try (Workers workers = new Workers(1, 10)) {
+            new ThrottledCalls(workers, budget)
+                    .run(stranger, () -> outcome.complete("ran"), () -> outcome.complete("refused"));
+            workers.run(stranger, () -> outcome.complete("delayed"), () -> outcome.cancel(false));
+
+            assertThat(outcome.join()).isEqualTo("refused");
         }
     }
 }

@@ -63,7 +63,7 @@ class WorkBudgetTest {
     @Test
     void theDebtOfAClientIsLimited() {
         work(HEAVY, 1_000 * SECOND);
-        nanos += 30 * SECOND;
+        nanos += 200 * SECOND;
         assertThat(budget.waitNanos(HEAVY)).isZero();
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.server;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
@@ -20,7 +19,6 @@ import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunctions;
-import io.quorate.node.rpc.RpcJson;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.WorkBudget;
@@ -38,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,8 +81,8 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
-                node,
-                workers,
+                new Probe(node, workers, node::unhealthy),
+                new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
                 new ThrottledCalls(workers, new WorkBudget(clocks)),
                 rpc,
                 feed,
@@ -154,8 +151,8 @@ public final class RpcServer implements AutoCloseable {
     /** Routes requests. */
     private record Service(
             RpcConfig config,
-            NodeService node,
-            Workers workers,
+            Probe health,
+            Probe ready,
             ThrottledCalls throttled,
             JsonRpc rpc,
             Feed feed,
@@ -176,8 +173,8 @@ public final class RpcServer implements AutoCloseable {
 
         Service(
                 RpcConfig config,
-                NodeService node,
-                Workers workers,
+                Probe health,
+                Probe ready,
                 ThrottledCalls throttled,
                 JsonRpc rpc,
                 Feed feed,
@@ -186,8 +183,8 @@ public final class RpcServer implements AutoCloseable {
                 Dashboard dashboard) {
             this(
                     config,
-                    node,
-                    workers,
+                    health,
+                    ready,
                     throttled,
                     rpc,
                     feed,
@@ -255,8 +252,8 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             CompletableFuture<HttpAnswer> answer = switch (head.path()) {
-                case HEALTH -> later(() -> health(head, node.unhealthy()));
-                case READY -> later(() -> health(head, notReady()));
+                case HEALTH -> health.answer(access.refuse(head, false).isEmpty());
+                case READY -> ready.answer(access.refuse(head, false).isEmpty());
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
                         yield calls(head, body, access.distrust(head));
@@ -310,45 +307,6 @@ public final class RpcServer implements AutoCloseable {
                     to.completeExceptionally(failure);
                 }
             });
-        }
-
-        private Optional<String> notReady() {
-            if (drain.probe()) {
-                return Optional.of("the node is stopping");
-            }
-            return node.notReady();
-        }
-
-        private CompletableFuture<HttpAnswer> later(Supplier<HttpAnswer> work) {
-            CompletableFuture<HttpAnswer> answer = new CompletableFuture<>();
-            boolean taken = workers.soon(() -> {
-                try {
-                    answer.complete(work.get());
-                } catch (RuntimeException e) {
-                    answer.completeExceptionally(e);
-                }
-            });
-            if (!taken) {
-                answer.complete(HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the node is stopping"));
-            }
-            return answer;
-        }
-
-        private HttpAnswer health(HttpHead head, Optional<String> reason) {
-            HttpResponseStatus status =
-                    reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
-            ObjectNode report = RpcJson.object().put("healthy", reason.isEmpty());
-            if (access.refuse(head, false).isPresent()) {
-                return HttpAnswer.json(status, RpcJson.write(report)); // it may be a web page under a rebound name
-            }
-            reason.ifPresent(why -> report.put("reason", why));
-            report.put("chain", node.genesis().name())
-                    .put("height", node.consensus().head().height().number());
-            node.consensus().epoch().set().validators().stream()
-                    .filter(validator -> node.silence(validator.key()).isPresent())
-                    .forEach(silent ->
-                            report.withArray("notVoting").add(node.names().of(silent.key())));
-            return HttpAnswer.json(status, RpcJson.write(report));
         }
     }
 }

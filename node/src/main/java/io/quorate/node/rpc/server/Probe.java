@@ -1,0 +1,49 @@
+package io.quorate.node.rpc.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.node.http.HttpAnswer;
+import io.quorate.node.observe.SharedReading;
+import io.quorate.node.rpc.RpcJson;
+import io.quorate.node.rpc.Workers;
+import io.quorate.node.runtime.NodeService;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+
+/** Answers {@code /health} or {@code /ready}. Nobody pays for these, so all that ask at one time share a check. Thread-safe. */
+final class Probe {
+    private record Answers(HttpAnswer brief, HttpAnswer detailed) {}
+
+    private final SharedReading<Answers> check;
+
+    /** @param problem why the answer is 503; empty for 200 */
+    Probe(NodeService node, Workers workers, Supplier<Optional<String>> problem) {
+        this.check = new SharedReading<>(workers::soon, () -> answers(node, problem.get()));
+    }
+
+    /** @param detailed false for a caller that may be a web page under a rebound name */
+    CompletableFuture<HttpAnswer> answer(boolean detailed) {
+        try {
+            return check.next().thenApply(answers -> detailed ? answers.detailed() : answers.brief());
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(
+                    HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the node is stopping"));
+        }
+    }
+
+    private static Answers answers(NodeService node, Optional<String> reason) {
+        HttpResponseStatus status = reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
+        ObjectNode report = RpcJson.object().put("healthy", reason.isEmpty());
+        HttpAnswer brief = HttpAnswer.json(status, RpcJson.write(report));
+        reason.ifPresent(why -> report.put("reason", why));
+        report.put("chain", node.genesis().name())
+                .put("height", node.consensus().head().height().number());
+        node.consensus().epoch().set().validators().stream()
+                .filter(validator -> node.silence(validator.key()).isPresent())
+                .forEach(
+                        silent -> report.withArray("notVoting").add(node.names().of(silent.key())));
+        return new Answers(brief, HttpAnswer.json(status, RpcJson.write(report)));
+    }
+}

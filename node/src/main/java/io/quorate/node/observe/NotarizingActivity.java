@@ -1,7 +1,6 @@
 package io.quorate.node.observe;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
@@ -20,7 +19,7 @@ import java.util.function.LongSupplier;
  * Knows whether all validators have the newest blocks. Only a notarize vote shows that: a validator that is far behind can
  * still finalize and nullify. The replica's thread reports votes, any thread reads.
  */
-public final class NotarizingActivity implements Observer {
+public final class NotarizingActivity implements VoteObserver {
     private static final long ABSENT_NANOS = Duration.ofSeconds(3).toNanos();
 
     /** A notarize vote that is more views late than this may have waited in a paused process. */
@@ -64,16 +63,6 @@ public final class NotarizingActivity implements Observer {
                             notarized.keySet().removeIf(key -> set.indexOf(key).isEmpty()));
         }
         current = round;
-    }
-
-    @Override
-    public void cast(Vote vote) {
-        heard(vote);
-    }
-
-    @Override
-    public void counted(Vote vote) {
-        heard(vote);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorate.node.observe;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Round;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
  * Knows which validators have stopped voting, connected or not. The replica's thread reports votes, any thread reads. Validators
  * are known by their keys, so their silence lasts over the end of an epoch.
  */
-public final class VotingActivity implements Observer {
+public final class VotingActivity implements VoteObserver {
     private static final Duration SILENCE = Duration.ofSeconds(15);
     /**
      * Votes that come through others may come only every ten rounds (consensus.md, Nullify), and a round of an idle
@@ -127,16 +126,6 @@ public final class VotingActivity implements Observer {
     @Override
     public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
         current = round;
-    }
-
-    @Override
-    public void cast(Vote vote) {
-        heard(vote);
-    }
-
-    @Override
-    public void counted(Vote vote) {
-        heard(vote);
     }
 
     @Override

@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
  *   peers   records, as peers send them
  *   reached count x (length 1 | peer id | length 1 | address range), the one known longest first
  *   bans    count x (length 1 | peer id | banned until, in milliseconds of the wall clock 8 | bans so far 4)
+ *           the bits of the last number are inverted if the ban is the operator's
  * </pre>
  */
 public final class PeerFiles implements AutoCloseable {
@@ -121,7 +122,9 @@ public final class PeerFiles implements AutoCloseable {
         List<Ban> kept = new ArrayList<>();
         while (content.more()) {
             PeerId peer = PeerIds.parse(content.text(MAX_ID_BYTES));
-            kept.add(new Ban(peer, content.int64(), content.int32()));
+            long until = content.int64();
+            int times = content.int32();
+            kept.add(new Ban(peer, until, times < 0 ? ~times : times, times < 0));
         }
         reputation.restore(kept);
     }
@@ -180,7 +183,10 @@ public final class PeerFiles implements AutoCloseable {
         for (Ban ban : reputation.kept()) {
             byte[] id = ban.peer().text().getBytes(StandardCharsets.US_ASCII);
             ByteBuffer entry = ByteBuffer.allocate(1 + id.length + Long.BYTES + Integer.BYTES);
-            entry.put((byte) id.length).put(id).putLong(ban.untilMillis()).putInt(ban.times());
+            entry.put((byte) id.length)
+                    .put(id)
+                    .putLong(ban.untilMillis())
+                    .putInt(ban.byOperator() ? ~ban.times() : ban.times());
             out.writeBytes(entry.array());
         }
         return out.toByteArray();

@@ -30,10 +30,9 @@ public final class Reputation {
      * hour.
      *
      * @param untilMillis end of the ban by the wall clock; may have passed
-     * @param times number of bans for faults; each makes the next ban longer. Its bits are inverted if this ban is the
-     *     operator's
+     * @param times number of bans for faults; each makes the next ban longer
      */
-    record Ban(PeerId peer, long untilMillis, int times) {}
+    record Ban(PeerId peer, long untilMillis, int times, boolean byOperator) {}
 
     private static final class Standing {
         private double points;
@@ -124,7 +123,7 @@ public final class Reputation {
         List<Ban> kept = new ArrayList<>();
         standings.forEach((peer, standing) -> {
             if (standing.bans > 0 || now < standing.bannedUntil) {
-                kept.add(new Ban(peer, standing.bannedUntil, standing.byOperator ? ~standing.bans : standing.bans));
+                kept.add(new Ban(peer, standing.bannedUntil, standing.bans, standing.byOperator));
             }
         });
         return kept;
@@ -137,8 +136,8 @@ public final class Reputation {
             Standing standing = standing(ban.peer(), now);
             // If the clock was wrong before, the ban must still end.
             standing.bannedUntil = Math.min(ban.untilMillis(), now + MAX_RESTORED.toMillis());
-            standing.byOperator = ban.times() < 0;
-            standing.bans = standing.byOperator ? ~ban.times() : ban.times();
+            standing.byOperator = ban.byOperator();
+            standing.bans = ban.times();
         }
     }
 

@@ -158,7 +158,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     private String cure(String missing) {
         if (health.path("peers").asInt() == 0 && set.path("validators").size() > 1) {
             return "start the other validators; if they run, see that --bootnodes names"
-                    + " the address and peer id of one, that it has the same genesis file, and that no firewall is between them; the log shows attempts that failed";
+                    + " the address and peer id of one, that it has the same genesis file, and that no firewall is between them"
+                    + " (with --mdns instead: that multicast to UDP port 5353 gets through); the log shows attempts that failed";
         }
         if (!hasQuorum()) {
             return "start " + missing + ", or mend the network between them and this node: "

@@ -70,6 +70,7 @@ class NamespacesTest {
         alice.run("ip address flush dev eth0; ip address add 198.51.100.1/24 dev eth0");
         bob.run("ip address flush dev eth0; ip address add 198.51.100.2/24 dev eth0");
         awaitPeer(alice, BOB, "/ip4/198.51.100.2/");
+        await("the new address in the log", () -> nodes.get(0).out().contains("announces this node at 198.51.100.1"));
         awaitBlocks(alice);
     }
 

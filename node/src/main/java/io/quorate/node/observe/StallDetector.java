@@ -159,16 +159,19 @@ public final class StallDetector {
 
     private String explain(ReplicaSnapshot snapshot, List<PeerSummary> peers, long seconds) {
         TreeSet<String> connected = new TreeSet<>();
+        TreeSet<String> heard = new TreeSet<>();
+        peers.forEach(peer -> peer.validator().ifPresent(connected::add));
         peers.stream()
                 .filter(peer -> !peer.isSilent())
-                .forEach(peer -> peer.validator().ifPresent(connected::add));
+                .forEach(peer -> peer.validator().ifPresent(heard::add));
         List<String> absent = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
         ValidatorSet set = snapshot.epoch().set();
         for (ValidatorIndex index : set.indexes()) {
             boolean self = snapshot.self().filter(index::equals).isPresent();
             String name = names.of(set.get(index).key());
-            if (!self && !connected.contains(name)) {
-                absent.add(name);
+            if (!self && !heard.contains(name)) {
+                (connected.contains(name) ? silent : absent).add(name);
             }
         }
         return "no block became final for " + seconds + " s at height " + height + ": view " + snapshot.round()
@@ -177,6 +180,7 @@ public final class StallDetector {
                         snapshot,
                         NodeSigning.of(snapshot.signing()),
                         index -> names.of(set.get(index).key()))
+                + (silent.isEmpty() ? "" : "; connected, but silent: " + String.join(", ", silent))
                 + (absent.isEmpty() ? "" : "; not connected: " + String.join(", ", absent))
                 + snapshot.syncTarget()
                         .map(target ->

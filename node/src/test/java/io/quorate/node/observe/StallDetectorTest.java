@@ -221,7 +221,7 @@ class StallDetectorTest {
         advance(11);
         detector.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));
 
-        assertThat(detector.reason().orElseThrow()).endsWith("not connected: charlie, dave");
+        assertThat(detector.reason().orElseThrow()).endsWith("connected, but silent: charlie; not connected: dave");
     }
 
     @Test

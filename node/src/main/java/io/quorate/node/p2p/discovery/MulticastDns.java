@@ -26,8 +26,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Finds peers of the same chain on the local network, by multicast DNS (network.md, Discovery). Each node announces the
@@ -70,10 +73,10 @@ public final class MulticastDns implements AutoCloseable {
     private final PeerExchange.Sender localNetwork;
     private final String service;
     private final ExecutorService threads = Executors.newFixedThreadPool(2, new DefaultThreadFactory("p2p-mdns", true));
+    private final AtomicReference<String> lastLine = new AtomicReference<>("");
     // the supervising thread only
     private Duration pause = FIRST_PAUSE;
     private List<InetAddress> lastAddresses = List.of();
-    private String lastWarning = "";
 
     private MulticastDns(Identity identity, InetSocketAddress listen, PeerExchange exchange) {
         this.exchange = exchange;
@@ -126,7 +129,7 @@ public final class MulticastDns implements AutoCloseable {
         }
         Process child = child(addresses).start();
         try {
-            Future<String> lastWords = threads.submit(() -> read(child));
+            Future<String> lastWords = threads.submit(() -> read(child, addresses));
             for (long checks = LIFETIME.dividedBy(ADDRESS_CHECK); checks > 0; checks--) {
                 if (child.waitFor(ADDRESS_CHECK.toMillis(), TimeUnit.MILLISECONDS)) {
                     failed(lastWords.get());
@@ -137,7 +140,6 @@ public final class MulticastDns implements AutoCloseable {
                 }
             }
             pause = FIRST_PAUSE;
-            lastWarning = "";
         } finally {
             child.destroyForcibly();
         }
@@ -159,12 +161,19 @@ public final class MulticastDns implements AutoCloseable {
     }
 
     /** Takes the records that the child reports, until it ends. Returns why it ended. */
-    private String read(Process child) throws IOException {
+    private String read(Process child, List<InetAddress> addresses) throws IOException {
         String reason = "its process was ended";
         try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(MulticastDnsMain.RECORD_LINE)) {
                     take(line.substring(MulticastDnsMain.RECORD_LINE.length()));
+                } else if (line.equals(MulticastDnsMain.WORKS_LINE)) {
+                    log(
+                            Level.INFO,
+                            "--mdns announces this node at "
+                                    + addresses.stream()
+                                            .map(InetAddress::getHostAddress)
+                                            .collect(Collectors.joining(", ")));
                 } else {
                     reason = line.contains("OutOfMemoryError") ? "a machine floods the network with names" : line;
                 }
@@ -181,16 +190,22 @@ public final class MulticastDns implements AutoCloseable {
         }
     }
 
-    /** Warns once for each reason, and waits ever longer. */
+    /** Warns, and waits ever longer. */
     private void failed(String reason) throws InterruptedException {
         // A signal that stops the node ends the child, too. That is no failure, so the warning waits for close.
         Thread.sleep(FIRST_PAUSE.toMillis());
-        if (!reason.equals(lastWarning)) {
-            lastWarning = reason;
-            LOG.warn("--mdns finds no peers for now ({}): it tries again; or name some with --bootnodes", reason);
-        }
+        log(
+                Level.WARN,
+                "--mdns finds no peers for now (" + reason + "): it tries again; or name some with --bootnodes");
         Thread.sleep(pause.minus(FIRST_PAUSE).toMillis());
         pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+    }
+
+    /** Logs changes only. */
+    private void log(Level level, String line) {
+        if (!line.equals(lastLine.getAndSet(line))) {
+            LOG.atLevel(level).log(line);
+        }
     }
 
     /** This node's address in each network to use, as it is now. */

@@ -21,11 +21,13 @@ import javax.jmdns.ServiceInfo;
  * <pre>
  *   arguments  SERVICE PORT (ADDRESS RECORD)...   the record to announce in the network of each local address
  *   output     "record " RECORD                   each second, for some of the records that it knows
+ *              "works"                           when it hears the network, at first or again
  *              any other line                     why it ends
  * </pre>
  */
 final class MulticastDnsMain {
     static final String RECORD_LINE = "record ";
+    static final String WORKS_LINE = "works";
     static final String RECORD_KEY = "r";
 
     private static final int READ_PAUSE_MS = 5;
@@ -62,7 +64,7 @@ final class MulticastDnsMain {
             end(failure);
         }
         report(networks, service, own);
-        end("its own packets do not arrive: no network interface takes multicast, or a firewall forbids it");
+        end("its own packets have not arrived: see that no firewall drops UDP port 5353");
     }
 
     private static JmDNS announce(InetAddress local, String service, int port, String record) throws IOException {
@@ -75,7 +77,7 @@ final class MulticastDnsMain {
 
     /** Reports records for as long as multicast works. The node takes few, so each round has others first. */
     private static void report(List<JmDNS> networks, String service, List<String> own) throws InterruptedException {
-        int deafRounds = 0;
+        int deafRounds = 1;
         while (deafRounds < MAX_DEAF_ROUNDS) {
             List<String> records = new ArrayList<>(networks.stream()
                     .flatMap(network -> Arrays.stream(network.list(service, 1)))
@@ -83,6 +85,9 @@ final class MulticastDnsMain {
                     .filter(Objects::nonNull)
                     .filter(record -> record.matches("[A-Za-z0-9+/=]+"))
                     .toList());
+            if (deafRounds > 0 && !records.isEmpty()) {
+                NODE.println(WORKS_LINE);
+            }
             deafRounds = records.isEmpty() ? deafRounds + 1 : 0;
             records.removeAll(own);
             Collections.shuffle(records);

@@ -87,9 +87,9 @@ public record Hello(
             return Optional.of(
                     new Refusal(
                             Refusal.Cause.CHAIN,
-                            "genesis " + chain.shortHex() + " meets genesis "
-                                    + own.chain().shortHex() + ": these are different chains. The id is the"
-                                    + " hash of the genesis file, so copies must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
+                            "these are different chains: the refused node has genesis " + chain.shortHex()
+                                    + ", the other " + own.chain().shortHex()
+                                    + ". Genesis files must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
         }
         if (validator.isPresent() && !validator.get().vouchesFor(peer, chain, own.scheme())) {
             return Optional.of(new Refusal(Refusal.Cause.OTHER, "the validator key does not vouch for the peer id"));

@@ -358,4 +358,18 @@ class PeerBookTest {
         assertThat(PeerRecord.decode(PeerRecord.encode(peerExchange.recordsToSend(LISTEN))))
                 .contains(validator);
     }
+
+    @Test
+    void theLocalNetworkRepeatsRecordsForFreeAndReplacesNoneOfAValidator() {
+        PeerRecord proven = validatorRecord(5, 1, "192.0.2.5");
+        book.learn(proven, THERE);
+        for (int i = 0; i < 1_000; i++) {
+            peerExchange.receiveLocal(sender(1), record(5, 2, "192.0.2.5").encoded());
+            peerExchange.receiveLocal(sender(1), record(5, 0, "10.0.0.5").encoded());
+        }
+        PeerRecord newcomer = record(6, 1, "192.0.2.6");
+        peerExchange.receiveLocal(sender(1), newcomer.encoded());
+
+        assertThat(book.records()).containsExactlyInAnyOrder(proven, newcomer);
+    }
 }

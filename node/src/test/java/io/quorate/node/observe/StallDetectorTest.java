@@ -205,7 +205,7 @@ class StallDetectorTest {
     }
 
     @Test
-    void aPeerFromWhichNothingComesIsNotConnected() {
+    void aPeerFromWhichNothingComesIsNamedAsSilent() {
         PeerSummary cut = new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",

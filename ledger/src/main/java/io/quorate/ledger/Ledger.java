@@ -122,6 +122,12 @@ public final class Ledger implements Application {
      */
     private static final long PROPOSED_BYTES = 12L << 20;
 
+    /**
+     * A leader also ends its block at this much {@link Overlay#work}. An operation may read a thousand instances, and one
+     * that fails has no changes.
+     */
+    private static final long PROPOSED_WORK = 50_000;
+
     private final LedgerRules rules;
 
     private Ledger(LedgerRules rules) {
@@ -179,16 +185,17 @@ public final class Ledger implements Application {
 
     @Override
     public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
-        return executeWithin(Long.MAX_VALUE, parent, context, transactions);
+        return execute(false, parent, context, transactions);
     }
 
     @Override
     public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
-        return executeWithin(PROPOSED_BYTES, parent, context, Prunings.affordable(parent, transactions));
+        return execute(true, parent, context, Prunings.affordable(parent, transactions));
     }
 
-    private Outcome executeWithin(
-            long maxBytes, ReadableState parent, BlockContext context, List<Transaction> transactions) {
+    /** @param proposing whether the block may end before its last transaction */
+    private Outcome execute(
+            boolean proposing, ReadableState parent, BlockContext context, List<Transaction> transactions) {
         Set<TransactionId> ids = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
@@ -216,7 +223,8 @@ public final class Ledger implements Application {
         List<Receipt> receipts = new ArrayList<>(transactions.size());
         long receiptBytes = 0;
         for (Transaction transaction : transactions) {
-            if (!receipts.isEmpty() && overlay.bytes() + receiptBytes > maxBytes) {
+            boolean full = overlay.bytes() + receiptBytes > PROPOSED_BYTES || overlay.work() > PROPOSED_WORK;
+            if (proposing && full && !receipts.isEmpty()) {
                 // The steps above depend on all transactions of the block, so the shorter block begins anew.
                 return execute(parent, context, transactions.subList(0, receipts.size()));
             }

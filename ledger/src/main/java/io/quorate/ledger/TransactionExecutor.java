@@ -64,7 +64,7 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
 
     private Receipt apply(Transaction transaction, List<Operation> operations) {
         OperationContext context =
-                new OperationContext(new Overlay(state), rules, block, transaction, new ArrayList<>());
+                new OperationContext(state.forTransaction(), rules, block, transaction, new ArrayList<>());
         List<byte[]> results = new ArrayList<>(operations.size());
         try {
             for (Operation operation : operations) {

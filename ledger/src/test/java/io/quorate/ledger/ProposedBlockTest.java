@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposedBlockTest {
     private final LedgerTestChain chain = LedgerTestChain.fresh();
@@ -88,5 +90,24 @@ class ProposedBlockTest {
                 new ValidatorIndex(0),
                 false);
         return (Execution) new GuardedApplication(chain.ledger()).propose(chain.state(), next, transactions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderEndsItsBlockBeforeItHasReadManyElectors(boolean failing) {
+        List<String> electors = IntStream.range(0, 1_000).mapToObj(i -> "e" + i).toList();
+        electors.forEach(id -> chain.succeed(ANNA, new Operation.RegisterInstance(id)));
+        DecisionRules rules = Poll.rules(new Electorate.Listed(electors), QuorumKind.MAJORITY);
+        List<Transaction> openings = IntStream.range(0, 100)
+                .mapToObj(i -> chain.transaction(
+                        ANNA,
+                        new Operation.OpenDecision("t" + i, rules),
+                        failing ? new Operation.PruneDecision("none") : new Operation.RegisterInstance("e0")))
+                .toList();
+
+        List<Receipt> receipts = propose(openings).receipts();
+
+        assertThat(receipts).hasSizeBetween(5, 20);
+        assertThat(receipts).hasOnlyElementsOfType(failing ? Receipt.Failed.class : Receipt.Ok.class);
     }
 }

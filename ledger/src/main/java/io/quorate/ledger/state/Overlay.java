@@ -14,19 +14,45 @@ import java.util.Optional;
  */
 public final class Overlay implements ReadableState {
     private static final int ENTRY_BYTES = 64;
+    private static final int BYTES_PER_UNIT = 1_024;
 
     private final ReadableState base;
     private final Map<StateKey, Optional<byte[]>> changes = new LinkedHashMap<>();
+    private final Optional<Overlay> payer;
     private long bytes;
+    private long work;
 
     public Overlay(ReadableState base) {
+        this(base, Optional.empty());
+    }
+
+    private Overlay(ReadableState base, Optional<Overlay> payer) {
         this.base = base;
+        this.payer = payer;
+    }
+
+    /** An overlay of this one for a transaction. What it reads and writes counts as {@link #work} here. */
+    public Overlay forTransaction() {
+        return new Overlay(this, Optional.of(this));
+    }
+
+    /** The work of all transactions, also of failed ones: 1 for a read, 2 for a write, and 1 for each KiB of their values. */
+    public long work() {
+        return work;
+    }
+
+    private void charge(int units, Optional<byte[]> value) {
+        if (payer.isPresent()) {
+            payer.get().work += units + length(value) / BYTES_PER_UNIT;
+        }
     }
 
     @Override
     public Optional<byte[]> get(StateKey key) {
         Optional<byte[]> change = changes.get(key);
-        return change != null ? change : base.get(key);
+        Optional<byte[]> value = change != null ? change : base.get(key);
+        charge(1, value);
+        return value;
     }
 
     /** Sets the value of a key. The array is not copied: do not change it afterwards. */
@@ -43,6 +69,7 @@ public final class Overlay implements ReadableState {
     }
 
     private void change(StateKey key, Optional<byte[]> value) {
+        charge(2, value);
         Optional<byte[]> before = changes.put(key, value);
         bytes += length(value) + (before == null ? ENTRY_BYTES + key.length() : -length(before));
     }

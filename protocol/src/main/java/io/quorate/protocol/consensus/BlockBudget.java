@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <p>The budget is a share of the limits of genesis. It is halved after a full block that took longer than 1.5 Delta or
  * was nullified, and raised by half after a full block that took at most Delta. Under overload, transactions thus wait
- * longer, but views do not fail. Other validators do not check this budget.
+ * longer, and few views fail. Other validators do not check this budget.
  */
 final class BlockBudget {
     private static final int WHOLE = 1 << 10;

@@ -140,10 +140,11 @@ final class Proposer {
             outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
+        boolean full = choice.full() || execution.receipts().size() < chosen.size();
         chosen = chosen.subList(0, execution.receipts().size());
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
-        budget.proposed(epoch.round(), now, choice.full());
+        budget.proposed(epoch.round(), now, full);
         return new Plan.Propose(block, parentView);
     }
 

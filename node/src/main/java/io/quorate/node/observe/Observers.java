@@ -10,6 +10,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
@@ -137,5 +138,10 @@ public final class Observers implements Observer {
     @Override
     public void submitted(TransactionId id, Optional<Application.Refusal> refusal) {
         forEach(observer -> observer.submitted(id, refusal));
+    }
+
+    @Override
+    public void pooled(Transaction transaction) {
+        forEach(observer -> observer.pooled(transaction));
     }
 }

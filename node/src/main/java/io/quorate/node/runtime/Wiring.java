@@ -242,7 +242,13 @@ final class Wiring {
                         votingActivity,
                         notarizing,
                         leaderClocks),
-                List.of(certified, transactionIntake, backlog, finalityWaiters, new HaltObserver(halted)));
+                List.of(
+                        certified,
+                        verifierPool,
+                        transactionIntake,
+                        backlog,
+                        finalityWaiters,
+                        new HaltObserver(halted)));
         ReplicaConfig replicaConfig = new ReplicaConfig(genesis, MEMPOOL)
                 .withDoppelgangerCheck(config.voting().doppelgangerCheck())
                 .haltingAt(config.voting().haltHeight());

@@ -7,7 +7,6 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
-import io.quorate.protocol.types.Transaction;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -108,11 +107,6 @@ public final class Ingress {
             return blockResponse.finalization().map(Certificate::subject);
         }
         return Optional.empty();
-    }
-
-    /** Whether a transaction was verified a short time ago. */
-    public boolean isVerified(Transaction transaction) {
-        return verifier.isVerified(transaction);
     }
 
     /** Hands out the held messages in order of arrival. Call this when an epoch begins, and receive them again. */

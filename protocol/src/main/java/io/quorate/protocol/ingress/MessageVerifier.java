@@ -42,10 +42,6 @@ public final class MessageVerifier {
         return content(message, known, sets).map(content -> new Input.Received(from, message, known, content.value()));
     }
 
-    boolean isVerified(Transaction transaction) {
-        return verifier.isVerified(transaction);
-    }
-
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
         if (message instanceof Message.VoteMessage cast) {
             // A vote for a certified subject is only a sign of life of its author.

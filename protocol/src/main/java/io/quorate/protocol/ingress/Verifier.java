@@ -159,11 +159,6 @@ public final class Verifier {
                 : Optional.of("power " + set.powerOf(signers) + " of " + set.total() + " is no quorum");
     }
 
-    /** Whether a transaction is in the cache of valid ones. */
-    boolean isVerified(Transaction transaction) {
-        return known.contains(transaction);
-    }
-
     /** Checks a transaction's chain, key and signature. */
     public Verdict<Transaction> transaction(Transaction transaction) {
         return transaction(transaction, known);
@@ -188,7 +183,7 @@ public final class Verifier {
      * {@link Flaw} of the accepted block: a header over the limits (then the body is not checked), or a bad signature.
      */
     public Verdict<CheckedBlock> block(Block block) {
-        // Anybody can make up a block, and a known transaction is exempt from the rate of strangers.
+        // Anybody can make up a block, and its transactions must not push real ones out of the cache.
         return block(block, VerifiedTransactions.NONE);
     }
 

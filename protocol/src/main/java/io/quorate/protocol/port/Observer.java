@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
@@ -76,4 +77,7 @@ public interface Observer {
 
     /** A client's transaction was added to the mempool, or refused. */
     default void submitted(TransactionId id, Optional<Application.Refusal> refusal) {}
+
+    /** A transaction of a client or a peer was added to the mempool. */
+    default void pooled(Transaction transaction) {}
 }

@@ -105,6 +105,7 @@ final class TransactionPool {
         }
         if (admission instanceof Admission.Added) {
             added.add(new NewTransaction(transaction, from));
+            replicaPorts.observer().pooled(transaction);
         }
         return Optional.empty();
     }

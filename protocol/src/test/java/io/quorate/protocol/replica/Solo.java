@@ -31,6 +31,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -56,6 +57,7 @@ final class Solo implements Network {
     final MemoryDisk disk = new MemoryDisk();
     final MemorySigningJournal journal;
     final List<Sent> sent = new ArrayList<>();
+    final List<Transaction> pooled = new ArrayList<>();
     final List<Timer> armed = new ArrayList<>();
     final List<PeerFault> faults = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
@@ -357,6 +359,11 @@ final class Solo implements Network {
 
     private Observer observer() {
         return new Observer() {
+            @Override
+            public void pooled(Transaction transaction) {
+                pooled.add(transaction);
+            }
+
             @Override
             public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
                 record("enter " + (round.epoch().number() == 1 ? "" : "e" + round.epoch() + " ") + "v" + round.view());

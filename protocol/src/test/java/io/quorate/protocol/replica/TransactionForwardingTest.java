@@ -14,6 +14,7 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -546,5 +547,24 @@ class TransactionForwardingTest {
         Block block = solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
         assertThat(block.transactions()).containsExactly(transaction(solo, 1));
         assertThat(block.bodyMatchesHeader()).isTrue();
+    }
+
+    /** The node lets strangers repeat cheaply what was pooled. A refused transaction could be valid later. */
+    @Test
+    void onlyATransactionThatEntersTheMempoolIsReportedAsPooled() {
+        Solo solo = new Solo(chain, follower).start();
+        Transaction valid = transaction(solo, 1);
+        Signer client = TestChain.signer(100);
+        Transaction.Draft expired = new Transaction.Draft(
+                chain.genesis.chain(),
+                client.publicKey(),
+                new Transaction.Salt(0, 2),
+                new BlockTime(0),
+                List.of(new byte[] {1}));
+
+        solo.step(new Input.Submitted(List.of(
+                Verified.vouchedFor(expired.signed(client.sign(expired.signingBytes()))), Verified.vouchedFor(valid))));
+
+        assertThat(solo.pooled).containsExactly(valid);
     }
 }

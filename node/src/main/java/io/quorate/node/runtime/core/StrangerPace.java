@@ -6,7 +6,6 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
@@ -16,7 +15,7 @@ import java.util.function.Predicate;
  * Each validator accepts an equal part of that, and passes it to the others. Thread-safe.
  *
  * @param validators the number of validators
- * @param known whether a transaction was received before; then it costs little
+ * @param known whether a transaction was in the mempool before; then it costs little
  */
 public record StrangerPace(IntSupplier validators, Predicate<Transaction> known) {
     /** Bytes per second: 11 GB a day. */
@@ -39,7 +38,7 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
 
     /**
      * A validator takes this many times {@link #RATE} of known transactions. They add nothing to the chain, but the
-     * replica checks each copy of one that it has refused against the state.
+     * replica looks at each copy.
      */
     private static final int KNOWN_FACTOR = 8;
 
@@ -76,25 +75,13 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
         return parts;
     }
 
-    /** The price of transactions, in bytes. Ask before they are verified: then all of them are known, and cost little. */
+    /** The price of transactions, in bytes. */
     double price(List<Transaction> transactions) {
-        return price(transactions, rate() / (KNOWN_FACTOR * RATE));
-    }
-
-    private double price(List<Transaction> transactions, double partIfKnown) {
+        double partIfKnown = rate() / (KNOWN_FACTOR * RATE);
         double bytes = transactions.stream()
                 .mapToDouble(transaction -> (double) price(transaction) * (known.test(transaction) ? partIfKnown : 1))
                 .sum();
         return Math.min(bytes, MAX_SECONDS * rate());
-    }
-
-    /**
-     * Verifies transactions, and returns what they cost. If they are not accepted, those that have become known still
-     * cost their price, as they are cheap from now on.
-     */
-    double cost(List<Transaction> transactions, BooleanSupplier accept) {
-        double due = price(transactions);
-        return accept.getAsBoolean() ? due : Math.max(0, due - price(transactions, 0));
     }
 
     /** What a block takes on disk without its transactions, in bytes: its header, and about two signatures of each validator. */

@@ -152,10 +152,9 @@ final class StrangerVerifiers implements AutoCloseable {
     private void verify(PeerId from, Message.TransactionsMessage message, double price) {
         List<Transaction> useful =
                 message.transactions().stream().filter(unwanted.negate()).toList();
-        double cost = pace.cost(
-                useful,
-                () -> !useful.isEmpty() && pass(from, new Message.TransactionsMessage(message.round(), useful)));
-        transactions.refund(Math.max(0, price - cost));
+        double due = pace.price(useful); // before the replica makes them known
+        boolean passed = !useful.isEmpty() && pass(from, new Message.TransactionsMessage(message.round(), useful));
+        transactions.refund(Math.max(0, price - (passed ? due : 0)));
     }
 
     /** Verifies a message and passes it on; false if it was invalid or dropped. */

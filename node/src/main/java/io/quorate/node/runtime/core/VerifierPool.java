@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
+import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
  * Messages verified on the event loop are short, and only the inbox limits them. Messages of a near future epoch whose
  * validator set is unknown are kept ({@link Ingress}) and verified when that epoch begins.
  */
-public final class VerifierPool implements AutoCloseable {
+public final class VerifierPool implements Observer, AutoCloseable {
     private static final int CONSENSUS_QUEUE = 8_192;
     private static final int BULK_QUEUE = 4_096;
     private static final int PEER_SHARE = 1_024;
@@ -65,6 +66,7 @@ public final class VerifierPool implements AutoCloseable {
 
     private final Ingress ingress;
     private final Inbox inbox;
+    private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
     private final Ingress.Knowledge known;
     private final ThreadPoolExecutor consensusPool;
     private final ThreadPoolExecutor bulkPool;
@@ -118,7 +120,7 @@ public final class VerifierPool implements AutoCloseable {
         this.strangerBlockPool = pool("stranger-blocks", threads, BULK_QUEUE);
         this.strangerVerifiers = new StrangerVerifiers(
                 (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),
-                new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), ingress::isVerified),
+                new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), pooled::contains),
                 () -> Thread.sleep(latestSet()
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
@@ -254,6 +256,12 @@ public final class VerifierPool implements AutoCloseable {
         } catch (RejectedExecutionException full) {
             return false;
         }
+    }
+
+    /** Only the mempool makes a transaction cheap. Else strangers could pay for refused ones, and send them all later. */
+    @Override
+    public void pooled(Transaction transaction) {
+        pooled.add(transaction);
     }
 
     private static Inbox.Lane lane(Message message) {

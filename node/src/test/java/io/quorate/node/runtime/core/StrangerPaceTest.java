@@ -23,10 +23,8 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -132,29 +130,13 @@ class StrangerPaceTest {
         assertThat(Application.MAX_ACCUSATIONS * StrangerPace.price(accusation)).isGreaterThan(StrangerPace.RATE);
     }
 
-    /** A transaction that the pool refuses is known, and each copy of it makes the replica read the state again. */
     @Test
     void copiesOfKnownTransactionsHaveALimitedRate() {
         StrangerPace remembering = new StrangerPace(() -> 4, known -> true);
         List<Transaction> copy = List.of(transaction(1));
 
-        double copiesASecond =
-                remembering.ofOneValidator().perSecond().getAsDouble() / remembering.cost(copy, () -> true);
+        double copiesASecond = remembering.ofOneValidator().perSecond().getAsDouble() / remembering.price(copy);
 
         assertThat(copiesASecond * (double) StrangerPace.price(copy.get(0))).isCloseTo(1 << 20, within(1.0));
-    }
-
-    @Test
-    void validTransactionsOfARejectedMessageStayPaid() {
-        Set<Transaction> verified = new HashSet<>();
-        StrangerPace remembering = new StrangerPace(() -> 1, verified::contains);
-        Transaction valid = transaction(1);
-
-        double cost = remembering.cost(List.of(valid, transaction(2)), () -> {
-            verified.add(valid);
-            return false;
-        });
-
-        assertThat(cost).isEqualTo((double) StrangerPace.price(valid));
     }
 }

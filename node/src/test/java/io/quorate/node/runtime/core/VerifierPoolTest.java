@@ -221,7 +221,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aMadeUpBlockDoesNotMakeItsTransactionsFreeOfCharge() {
+    void theTransactionsOfAMadeUpBlockAreNotCached() {
         SeenTransactions seen = new SeenTransactions(8);
         Verifier verifier =
                 new Verifier(GENESIS.chain(), GENESIS.limits(), new RecordingScheme(), new RecordingScheme(), seen);

@@ -244,7 +244,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void serve(ChannelHandlerContext context, HttpHead requestHead) {
         state = State.ANSWERING;
-        context.channel().config().setAutoRead(false);
+        ReadGate.want(context.channel(), false);
         setDeadline(context, limits.answer());
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
@@ -286,7 +286,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             state = State.IDLE;
             slot.use(false);
             setDeadline(context, limits.idle());
-            context.channel().config().setAutoRead(true);
+            ReadGate.want(context.channel(), true);
         });
     }
 

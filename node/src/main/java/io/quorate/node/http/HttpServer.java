@@ -18,8 +18,10 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.node.transport.AcceptLimit;
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.Transport;
+import io.quorate.node.transport.WorkBudget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -57,6 +59,8 @@ public final class HttpServer implements AutoCloseable {
     private final ByteBudget budget;
     private final HttpLimits limits;
     private final HttpService service;
+    private final WorkBudget reading = new WorkBudget(Clocks.system());
+    private final int readPrice;
     private volatile boolean isDraining;
 
     private HttpServer(String name, int threads, HttpLimits limits, ByteBudget budget, HttpService service) {
@@ -66,6 +70,7 @@ public final class HttpServer implements AutoCloseable {
         this.sockets = new SocketConnection.Shared(limits.sockets());
         this.budget = budget;
         this.service = service;
+        this.readPrice = service.readPrice();
     }
 
     /** A running server and the address it listens on. */
@@ -175,7 +180,9 @@ public final class HttpServer implements AutoCloseable {
                         .setTrailersFactory(new FewHeaders())
                         .setMaxChunkSize(CHUNK_BYTES);
                 if (!slot.get().from().equals(Origin.LOOPBACK)) {
-                    channel.pipeline().addLast(new LingeringClose(LINGER, slot.get()::end));
+                    channel.pipeline()
+                            .addLast(new ReadGate(reading, slot.get().from(), readPrice))
+                            .addLast(new LingeringClose(LINGER, slot.get()::end));
                 }
                 channel.pipeline()
                         .addLast(new DirectWrites())

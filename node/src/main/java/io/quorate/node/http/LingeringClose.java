@@ -26,7 +26,7 @@ final class LingeringClose extends ChannelDuplexHandler {
     private boolean lingering;
 
     /**
-     * Creates the first handler of a connection.
+     * Creates the handler, which stands before all that decode.
      *
      * @param linger time for the caller to read the rest
      * @param onEnded called when that time begins
@@ -63,7 +63,7 @@ final class LingeringClose extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (lingering) {
             ReferenceCountUtil.release(message);
-            context.channel().config().setAutoRead(false);
+            ReadGate.want(context.channel(), false);
         } else {
             context.fireChannelRead(message);
         }

@@ -304,7 +304,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
             return;
         }
         if (++inFlight >= limits.inFlight()) {
-            channel.config().setAutoRead(false);
+            ReadGate.want(channel, false);
         }
         listener.received(message);
     }
@@ -314,7 +314,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         incoming.give(bytes);
         run(() -> {
             inFlight--;
-            channel.config().setAutoRead(true);
+            ReadGate.want(channel, true);
         });
     }
 

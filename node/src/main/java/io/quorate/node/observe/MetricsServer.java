@@ -115,6 +115,11 @@ public final class MetricsServer implements AutoCloseable {
         }
 
         @Override
+        public int readPrice() {
+            return 25; // a fiftieth of a core
+        }
+
+        @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             try {
                 return metrics.next().thenApply(text -> HttpAnswer.of(HttpResponseStatus.OK, CONTENT_TYPE, text));

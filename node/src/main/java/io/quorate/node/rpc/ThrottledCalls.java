@@ -1,6 +1,7 @@
 package io.quorate.node.rpc;
 
 import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;

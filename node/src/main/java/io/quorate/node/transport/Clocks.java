@@ -1,11 +1,11 @@
-package io.quorate.node.rpc;
+package io.quorate.node.transport;
 
 import java.lang.management.ManagementFactory;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The clocks that the RPC uses.
+ * The clocks that the servers use.
  *
  * @param wall wall clock, for the expiry of transactions
  * @param nanos monotonic clock in nanoseconds, for rate limits and the circuit breaker

@@ -1,7 +1,5 @@
-package io.quorate.node.rpc;
+package io.quorate.node.transport;
 
-import io.quorate.node.transport.AddressRange;
-import io.quorate.node.transport.Origin;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,7 +9,8 @@ import java.util.Map;
  * together get half a core, divided equally among those in debt, so that heavy users do not slow down light ones. Thread-safe.
  */
 public final class WorkBudget {
-    static final long BURST_NANOS = 1_000_000_000;
+    /** The debt up to which a client need not wait. */
+    public static final long BURST_NANOS = 1_000_000_000;
 
     /**
      * Maximum debt of a client, so that it is served again soon after a time of high load. It is the price of one longest

@@ -6,6 +6,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.transport.Clocks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,8 @@ import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.WorkBudget;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

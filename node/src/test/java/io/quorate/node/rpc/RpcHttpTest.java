@@ -12,6 +12,7 @@ import io.quorate.node.http.PortTakenException;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.transport.Clocks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,7 +2,9 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

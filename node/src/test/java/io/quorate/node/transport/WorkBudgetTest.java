@@ -1,8 +1,7 @@
-package io.quorate.node.rpc;
+package io.quorate.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.transport.Origin;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 

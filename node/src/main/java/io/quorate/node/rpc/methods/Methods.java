@@ -1,11 +1,11 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.transport.Clocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

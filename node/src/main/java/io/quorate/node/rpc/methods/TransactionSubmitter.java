@@ -2,13 +2,13 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
-import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.ThrottledCalls;
-import io.quorate.node.rpc.WorkBudget;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;

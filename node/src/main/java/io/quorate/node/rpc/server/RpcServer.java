@@ -12,7 +12,6 @@ import io.quorate.node.http.HttpServer;
 import io.quorate.node.http.HttpService;
 import io.quorate.node.http.SocketService;
 import io.quorate.node.rpc.Caller;
-import io.quorate.node.rpc.Clocks;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.JsonRpc;
@@ -21,14 +20,15 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.ThrottledCalls;
-import io.quorate.node.rpc.WorkBudget;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -247,6 +247,11 @@ public final class RpcServer implements AutoCloseable {
                             config.http().sockets(),
                             drain))
                     : Optional.empty();
+        }
+
+        @Override
+        public int readPrice() {
+            return 3; // a sixth of a core
         }
 
         @Override

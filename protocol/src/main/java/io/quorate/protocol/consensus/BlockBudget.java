@@ -25,7 +25,14 @@ final class BlockBudget {
     private int share = FIRST;
     private Optional<Proposed> awaited = Optional.empty();
 
-    private record Proposed(Round round, BlockTime at, boolean full) {}
+    /** Why a block has no more transactions. */
+    enum End {
+        NONE_PENDING,
+        BUDGET,
+        APPLICATION
+    }
+
+    private record Proposed(Round round, BlockTime at, End end) {}
 
     BlockBudget(ConsensusConfig config) {
         this.config = config;
@@ -48,9 +55,9 @@ final class BlockBudget {
         return (int) ((long) config.limits().bytes() * share / WHOLE);
     }
 
-    /** Called when this replica proposed a block; {@code full} if some pending transactions did not fit. */
-    void proposed(Round round, BlockTime now, boolean full) {
-        awaited = Optional.of(new Proposed(round, now, full));
+    /** Called when this replica proposed a block. */
+    void proposed(Round round, BlockTime now, End end) {
+        awaited = Optional.of(new Proposed(round, now, end));
     }
 
     /** Called for each certificate; adapts the budget if it is for the last proposed block. */
@@ -60,13 +67,13 @@ final class BlockBudget {
             return;
         }
         awaited = Optional.empty();
-        if (!own.get().full()) {
+        if (own.get().end() == End.NONE_PENDING) {
             return; // says nothing about larger blocks, and a smaller one was not possible
         }
         long took = now.millis() - own.get().at().millis();
         if (certificate.kind() == VoteKind.NULLIFY || took > slow.toMillis()) {
             share = Math.max(LEAST, share / 2);
-        } else if (took <= quick.toMillis()) {
+        } else if (took <= quick.toMillis() && own.get().end() == End.BUDGET) {
             share = Math.min(WHOLE, share + share / 2);
         }
     }

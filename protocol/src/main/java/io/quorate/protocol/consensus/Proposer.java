@@ -140,11 +140,13 @@ final class Proposer {
             outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
-        boolean full = choice.full() || execution.receipts().size() < chosen.size();
+        BlockBudget.End end = execution.receipts().size() < chosen.size()
+                ? BlockBudget.End.APPLICATION
+                : choice.full() ? BlockBudget.End.BUDGET : BlockBudget.End.NONE_PENDING;
         chosen = chosen.subList(0, execution.receipts().size());
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
-        budget.proposed(epoch.round(), now, full);
+        budget.proposed(epoch.round(), now, end);
         return new Plan.Propose(block, parentView);
     }
 

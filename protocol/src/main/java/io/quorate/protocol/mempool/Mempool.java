@@ -276,6 +276,8 @@ public final class Mempool {
 
     /** The position in one source while a block is filled. */
     private static final class Turn implements Comparable<Turn> {
+        private static final int LONG_BYTES = 8 << 10;
+
         private final Iterator<Entry> rest;
         private Optional<Entry> next;
         private long operations;
@@ -296,9 +298,14 @@ public final class Mempool {
             return next.isPresent();
         }
 
+        /** Two long transactions may take all the work of a block. So the short ones of other sources go first. */
+        private long rank() {
+            return operations + (next.orElseThrow().transaction().size() > LONG_BYTES ? 1 : 0);
+        }
+
         @Override
         public int compareTo(Turn other) {
-            int byOperations = Long.compare(operations, other.operations);
+            int byOperations = Long.compare(rank(), other.rank());
             return byOperations != 0
                     ? byOperations
                     : Long.compare(

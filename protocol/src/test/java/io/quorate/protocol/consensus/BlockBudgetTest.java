@@ -43,9 +43,13 @@ class BlockBudgetTest {
     }
 
     private void propose(boolean full, Outcome outcome, int millis) {
+        propose(full ? BlockBudget.End.BUDGET : BlockBudget.End.NONE_PENDING, outcome, millis);
+    }
+
+    private void propose(BlockBudget.End end, Outcome outcome, int millis) {
         view++;
         Round round = Round.of(1, view);
-        budget.proposed(round, new BlockTime(1_000), full);
+        budget.proposed(round, new BlockTime(1_000), end);
         Subject subject = outcome == Outcome.NULLIFIED
                 ? Subject.nullify(round)
                 : Subject.notarize(round, new View(view - 1), new BlockId(Sha256.hash(new byte[] {1})));
@@ -94,5 +98,15 @@ class BlockBudgetTest {
         budget.certified(
                 new Certificate(Subject.nullify(Round.of(1, 77)), Signers.none(4), List.of()), new BlockTime(1_001));
         assertThat(budget.transactions()).isEqualTo(after);
+    }
+
+    @Test
+    void aBlockThatTheApplicationEndedCanOnlyLowerTheBudget() {
+        int first = budget.transactions();
+
+        propose(BlockBudget.End.APPLICATION, Outcome.NOTARIZED, 1);
+        assertThat(budget.transactions()).isEqualTo(first);
+        propose(BlockBudget.End.APPLICATION, Outcome.NULLIFIED, 1);
+        assertThat(budget.transactions()).isEqualTo(first / 2);
     }
 }

@@ -445,4 +445,15 @@ class MempoolTest {
         }
         return admission instanceof Admission.Known ? "known" : "added";
     }
+
+    @Test
+    void aShortTransactionGoesBeforeAnOlderLongOneOfAnotherSource() {
+        Mempool mempool = new Mempool(new MempoolConfig(10, 1 << 20, 10), MempoolTest::accuses);
+        Transaction lengthy = of(anna, 1, List.of(new byte[20_000]));
+        Transaction brief = of(bela, 2, List.of(new byte[20]));
+        mempool.add(Verified.vouchedFor(lengthy), Optional.of(new PeerId("12D3eve")), 0);
+        mempool.add(Verified.vouchedFor(brief), Optional.empty(), 0);
+
+        assertThat(mempool.inTurn(MempoolTest::skipNone)).map(Verified::value).containsExactly(brief, lengthy);
+    }
 }

@@ -263,7 +263,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             HttpAnswer done = sent;
             serving.close();
             try {
-                context.executor().execute(() -> write(context, done));
+                context.executor().execute(() -> ReadGate.charged(context.channel(), () -> write(context, done)));
             } catch (RejectedExecutionException e) {
                 LOG.debug("server closed before {} was answered", request);
                 done.finished().run();

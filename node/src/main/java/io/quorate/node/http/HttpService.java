@@ -16,6 +16,6 @@ public interface HttpService {
     /** Serves a request. The client gets status 500 if the future fails. */
     CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body);
 
-    /** Other machines together get half a core, divided by this, for the reading of their requests. */
+    /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
     int readPrice();
 }

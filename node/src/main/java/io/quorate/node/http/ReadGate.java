@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges another machine for the time that its bytes take to decode, and reads no more while it is in debt. No call pays
+ * Charges another machine for the time that its connection takes of the event loop, and reads no more while it is in debt. No call pays
  * for empty frames, chunks of one byte or refused requests, and they cost the sender nearly nothing. Event loop only.
  */
 final class ReadGate extends ChannelDuplexHandler {
@@ -48,8 +48,22 @@ final class ReadGate extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
+        charge(context, () -> context.fireChannelRead(bytes));
+    }
+
+    /** Runs a task of a connection at its caller's cost. To write an answer takes longer than to read the request. */
+    static void charged(Channel channel, Runnable task) {
+        ChannelHandlerContext context = channel.pipeline().context(ReadGate.class);
+        if (context == null) {
+            task.run();
+        } else {
+            ((ReadGate) context.handler()).charge(context, task);
+        }
+    }
+
+    private void charge(ChannelHandlerContext context, Runnable task) {
         long before = budget.cpuNanos();
-        context.fireChannelRead(bytes);
+        task.run();
         budget.charge(from, before, price);
         pauseIfInDebt(context);
     }

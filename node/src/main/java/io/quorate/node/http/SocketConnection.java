@@ -189,8 +189,8 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         if (written.isStalled(queued.get() > 0)) {
             queued.cutOff();
         }
-        // With auto-read off, the rest of a message cannot arrive.
-        boolean unfinished = channel.config().isAutoRead() && (unframed > 0 || fragments.size() > 0);
+        // While its calls wait, the rest of a message cannot arrive. A pause for its debt is the client's own doing.
+        boolean unfinished = inFlight < limits.inFlight() && (unframed > 0 || fragments.size() > 0);
         if (received.isStalled(unfinished)) {
             close(
                     WebSocketCloseStatus.POLICY_VIOLATION.code(),

@@ -116,7 +116,7 @@ public final class MetricsServer implements AutoCloseable {
 
         @Override
         public int readPrice() {
-            return 25; // a fiftieth of a core
+            return 10; // a twentieth of a core
         }
 
         @Override

@@ -185,6 +185,7 @@ final class Wiring {
                 transaction -> diskReserve.isReached()
                         || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
                         || store.locate(transaction.id()).isPresent(),
+                () -> published.snapshot().self().isPresent(),
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 System::nanoTime));
         this.stallDetector = new StallDetector(

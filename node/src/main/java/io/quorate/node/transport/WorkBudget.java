@@ -18,6 +18,9 @@ public final class WorkBudget {
      */
     private static final long MAX_DEBT_NANOS = 200 * BURST_NANOS;
 
+    /** Each new client has a burst of its own. So all other machines also wait while their common debt exceeds this. */
+    private static final long COMMON_BURST_NANOS = 5 * BURST_NANOS;
+
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
 
@@ -33,18 +36,24 @@ public final class WorkBudget {
     /** Number of clients with a debt in each network. */
     private final Map<AddressRange, Integer> networks = new HashMap<>();
 
+    /** The time at which the debt of all other machines together is paid off. */
+    private long remotePaidOffAt;
+
     private long cleanedAt;
 
     /** Creates a budget in which no client has a debt. */
     public WorkBudget(Clocks clocks) {
         this.clocks = clocks;
         this.cleanedAt = clocks.nanos().getAsLong();
+        this.remotePaidOffAt = cleanedAt;
     }
 
     /** How long a client has to wait for its next call, in nanoseconds; 0 if it does not have to. */
     public synchronized long waitNanos(Origin from) {
         long now = clocks.nanos().getAsLong();
-        return Math.max(0, paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS);
+        long own = paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
+        long common = from.equals(Origin.LOOPBACK) ? 0 : remotePaidOffAt - now - COMMON_BURST_NANOS;
+        return Math.max(0, Math.max(own, common));
     }
 
     /** Processor time of the calling thread. Read it before working for a client and pass it to {@link #charge}. */
@@ -71,7 +80,12 @@ public final class WorkBudget {
             networks.merge(account.network(), 1, Integer::sum);
         }
         long price = account.equals(Origin.LOOPBACK) ? 1 : remotePrice(account.network());
-        long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + times * price * (cpuNanos() - before);
+        long work = times * (cpuNanos() - before);
+        if (!account.equals(Origin.LOOPBACK)) {
+            // One long task must not delay the others: its client pays for it.
+            remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + REMOTE_PRICE * Math.min(work, BURST_NANOS);
+        }
+        long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + price * work;
         paidOffAt.put(account, now + Math.min(debt, MAX_DEBT_NANOS));
     }
 

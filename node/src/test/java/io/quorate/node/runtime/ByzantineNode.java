@@ -202,6 +202,7 @@ public final class ByzantineNode implements Network {
                 certified,
                 peer -> Optional.empty(),
                 transaction -> false,
+                () -> true,
                 1,
                 System::nanoTime);
         Replica replica = new Replica(

@@ -73,4 +73,14 @@ class WorkBudgetTest {
         }
         assertThat(budget.waitNanos(Origin.named("greedy99"))).isEqualTo(199 * SECOND);
     }
+
+    @Test
+    void newClientsCannotAllSpendTheirBurstsAtOnce() {
+        int served = 0;
+        while (served < 100 && budget.waitNanos(Origin.named("greedy" + served)) == 0) {
+            work(Origin.named("greedy" + served++), SECOND);
+        }
+        assertThat(served).isEqualTo(3);
+        assertThat(budget.waitNanos(Origin.LOOPBACK)).isZero();
+    }
 }

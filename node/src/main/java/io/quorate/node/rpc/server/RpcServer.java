@@ -251,7 +251,7 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public int readPrice() {
-            return 3; // a sixth of a core
+            return 2; // a quarter of a core
         }
 
         @Override

@@ -53,6 +53,7 @@ final class StrangerVerifiers implements AutoCloseable {
 
     private final Check check;
     private final Beat beat;
+    private final CoreShare messageShare;
     private final FairQueue<PeerId> messages = new FairQueue<>(QUEUE, BYTES);
     private final PacedQueue transactions;
     private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
@@ -68,7 +69,13 @@ final class StrangerVerifiers implements AutoCloseable {
 
     /** @param unwanted whether a transaction is dropped unverified */
     StrangerVerifiers(
-            Check check, StrangerPace pace, Beat beat, Predicate<Transaction> unwanted, LongSupplier nanoClock) {
+            Check check,
+            StrangerPace pace,
+            Beat beat,
+            Predicate<Transaction> unwanted,
+            CoreShare messageShare,
+            LongSupplier nanoClock) {
+        this.messageShare = messageShare;
         this.beat = beat;
         this.check = check;
         this.unwanted = unwanted;
@@ -99,9 +106,7 @@ final class StrangerVerifiers implements AutoCloseable {
                         () -> pass(from, message),
                         dropped::incrementAndGet));
         if (queued) {
-            execute(
-                    messageThread,
-                    () -> messages.next().ifPresent(task -> task.run().run()));
+            execute(messageThread, () -> messages.next().ifPresent(task -> messageShare.run(task.run())));
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -40,6 +41,11 @@ import java.util.function.Predicate;
 public final class VerifierPool implements Observer, AutoCloseable {
     private static final int CONSENSUS_QUEUE = 8_192;
     private static final int BULK_QUEUE = 4_096;
+
+    /** Strangers get a tenth of a core for their messages, and a quarter for their blocks ({@link CoreShare}). */
+    private static final int STRANGER_MESSAGE_PRICE = 5;
+
+    private static final int STRANGER_BLOCK_PRICE = 2;
     private static final int PEER_SHARE = 1_024;
 
     /**
@@ -66,6 +72,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     private final Ingress ingress;
     private final Inbox inbox;
+    private final CoreShare strangerBlockShare;
     private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
     private final Ingress.Knowledge known;
     private final ThreadPoolExecutor consensusPool;
@@ -98,6 +105,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
      *
      * @param strangers where a stranger is connected from; empty if the peer is trusted
      * @param unwanted whether a stranger's transaction is dropped unverified
+     * @param isValidator whether this node is one of the current set
      * @param threads number of threads in each of the pools of trusted peers
      */
     public VerifierPool(
@@ -106,6 +114,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
             Ingress.Knowledge known,
             Function<PeerId, Optional<Origin>> strangers,
             Predicate<Transaction> unwanted,
+            BooleanSupplier isValidator,
             int threads,
             LongSupplier nanoClock) {
         this.strangers = strangers;
@@ -125,7 +134,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
                 unwanted,
+                new CoreShare(STRANGER_MESSAGE_PRICE, isValidator),
                 nanoClock);
+        this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator);
     }
 
     private Optional<ValidatorSet> latestSet() {
@@ -229,18 +240,18 @@ public final class VerifierPool implements Observer, AutoCloseable {
             laneTotal.addAndGet(-bytes);
         };
         boolean room = messages <= PEER_SHARE && bytesOfPeer <= PEER_BYTES && bytesOfLane <= LANE_BYTES;
-        boolean taken = room
-                && submit(pool, () -> {
-                    boolean queued = false;
-                    try {
-                        queued = check(from, message, lane, release);
-                    } finally {
-                        share.waiting.decrementAndGet();
-                        if (!queued) {
-                            release.run();
-                        }
-                    }
-                });
+        Runnable task = () -> {
+            boolean queued = false;
+            try {
+                queued = check(from, message, lane, release);
+            } finally {
+                share.waiting.decrementAndGet();
+                if (!queued) {
+                    release.run();
+                }
+            }
+        };
+        boolean taken = room && submit(pool, strangersBlock ? () -> strangerBlockShare.run(task) : task);
         if (!taken) {
             share.waiting.decrementAndGet();
             release.run();

@@ -59,7 +59,12 @@ class StrangerPaceTest {
         Semaphore beats = new Semaphore(0);
         BlockingQueue<Message> passed = new LinkedBlockingQueue<>();
         try (StrangerVerifiers verifiers = new StrangerVerifiers(
-                (from, message, taken) -> passed.add(message), pace, beats::acquire, futile -> false, () -> 0)) {
+                (from, message, taken) -> passed.add(message),
+                pace,
+                beats::acquire,
+                futile -> false,
+                new CoreShare(1, () -> false),
+                () -> 0)) {
             for (int i = 0; i < 3; i++) {
                 Message one = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i)));
                 verifiers.add(new PeerId("eve"), Origin.UNKNOWN, one, 1);

@@ -73,6 +73,7 @@ class VerifierPoolTest {
             certified,
             peer -> peer.equals(EVE) ? Optional.of(Origin.UNKNOWN) : Optional.empty(),
             transaction -> transaction.size() < 500,
+            () -> false,
             2,
             () -> nanos);
 

@@ -1,0 +1,44 @@
+package io.quorate.node.runtime.core;
+
+import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+
+/**
+ * Keeps the threads that check strangers' messages within a share of one core. To replay a certificate, or to repeat a
+ * transaction in a made-up block, costs the sender nothing. Only a validator is limited: any other node may have nobody but
+ * strangers to learn the chain from. Thread-safe.
+ */
+final class CoreShare {
+    private static final Origin STRANGERS = Origin.named("strangers");
+
+    private final int price;
+    private final BooleanSupplier isValidator;
+    private final WorkBudget budget;
+    private final LongConsumer sleep;
+
+    /** @param price the share is half a core, divided by this */
+    CoreShare(int price, BooleanSupplier isValidator) {
+        this(price, isValidator, Clocks.system(), LockSupport::parkNanos);
+    }
+
+    CoreShare(int price, BooleanSupplier isValidator, Clocks clocks, LongConsumer sleep) {
+        this.price = price;
+        this.isValidator = isValidator;
+        this.budget = new WorkBudget(clocks);
+        this.sleep = sleep;
+    }
+
+    /** Runs a task, and then keeps the thread waiting if the share is used up. An interrupt ends the wait. */
+    void run(Runnable task) {
+        long before = budget.cpuNanos();
+        task.run();
+        if (isValidator.getAsBoolean()) {
+            budget.charge(STRANGERS, before, price);
+            sleep.accept(budget.waitNanos(STRANGERS));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.quorate.node.runtime.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.transport.Clocks;
+import java.time.Duration;
+import java.time.InstantSource;
+import org.junit.jupiter.api.Test;
+
+class CoreShareTest {
+    private long nanos;
+    private long cpuNanos;
+
+    private Duration timeForTenSecondsOfWork(boolean validator) {
+        Clocks clocks = new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos);
+        CoreShare share = new CoreShare(5, () -> validator, clocks, sleep -> nanos += sleep);
+        for (int i = 0; i < 10_000; i++) {
+            share.run(() -> {
+                nanos += 1_000_000;
+                cpuNanos += 1_000_000;
+            });
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    @Test
+    void aValidatorGivesStrangersATenthOfACore() {
+        assertThat(timeForTenSecondsOfWork(true)).isBetween(Duration.ofSeconds(98), Duration.ofSeconds(100));
+    }
+
+    @Test
+    void anotherNodeGivesThemAllTheTimeTheyNeed() {
+        assertThat(timeForTenSecondsOfWork(false)).hasSeconds(10);
+    }
+}

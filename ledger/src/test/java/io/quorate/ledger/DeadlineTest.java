@@ -110,10 +110,10 @@ class DeadlineTest {
     }
 
     /**
-     * A block records at most 1,000 closings and emits their events. Queries and votes treat the others as closed, too.
+     * A block records at most 100 closings and emits their events. Queries and votes treat the others as closed, too.
      */
     @Test
-    void aBlockRecordsAtMostAThousandClosings() {
+    void aBlockRecordsAtMostAHundredClosings() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.succeed(ANNA, new Operation.RegisterInstance("late"));
         int decisions = 2 * DecisionUpkeep.CLOSINGS + 1;
@@ -197,11 +197,11 @@ class DeadlineTest {
     }
 
     @Test
-    void decidedDecisionsDoNotCountTowardsTheThousand() {
+    void decidedDecisionsDoNotCountTowardsTheHundred() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.succeed(ANNA, new Operation.RegisterInstance("a"));
         openUntil(chain, "decided", 1_500, 1_000);
-        openUntil(chain, "open", 700, 1_000);
+        openUntil(chain, "open", 70, 1_000);
         for (int from = 0; from < 1_500; from += 250) {
             List<Operation> votes = new ArrayList<>();
             for (String topic : names("decided", 1_500).subList(from, from + 250)) {
@@ -211,7 +211,7 @@ class DeadlineTest {
         }
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
         chain.block();
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(700);
+        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(70);
     }
 
     /** A failed transaction leaves no entry in the queue of deadlines for the decision that it would have opened. */

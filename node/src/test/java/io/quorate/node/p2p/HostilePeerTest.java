@@ -73,7 +73,7 @@ class HostilePeerTest {
     @Test
     void aSilentPeerIsDisconnectedAfterTheHandshakeTimeout() throws IOException {
         try (TestPeer alice =
-                        TestPeer.start(1, config -> config.withTimes(TestPeer.timeouts(Duration.ofMillis(300), LONG)));
+                        TestPeer.start(1, config -> config.withTimes(TestPeer.timeouts(Duration.ofSeconds(3), LONG)));
                 Socket silent = connect(alice)) {
             alice.await(Event.Refused.class, event -> event.reason().contains("the handshake took longer"));
             assertThat(silent.getInputStream().read()).isEqualTo(-1);

@@ -88,7 +88,7 @@ public record Hello(
                     new Refusal(
                             Refusal.Cause.CHAIN,
                             "these are different chains: the refused node has genesis " + chain.shortHex()
-                                    + ", the other " + own.chain().shortHex()
+                                    + ", the other genesis " + own.chain().shortHex()
                                     + ". Genesis files must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
         }
         if (validator.isPresent() && !validator.get().vouchesFor(peer, chain, own.scheme())) {

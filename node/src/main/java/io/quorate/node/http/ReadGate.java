@@ -62,9 +62,7 @@ final class ReadGate extends ChannelDuplexHandler {
     }
 
     private void charge(ChannelHandlerContext context, Runnable task) {
-        long before = budget.cpuNanos();
-        task.run();
-        budget.charge(from, before, price);
+        budget.run(from, price, task);
         pauseIfInDebt(context);
     }
 
@@ -84,9 +82,7 @@ final class ReadGate extends ChannelDuplexHandler {
             context.read();
         }
         // Pipelined requests that were read before are served here.
-        long before = budget.cpuNanos();
-        context.channel().config().setAutoRead(wanted);
-        budget.charge(from, before, price);
+        budget.run(from, price, () -> context.channel().config().setAutoRead(wanted));
     }
 
     @Override

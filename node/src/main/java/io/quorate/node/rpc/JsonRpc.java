@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +26,9 @@ public final class JsonRpc {
 
     /** Errors repeat the id and are sent even when no memory is left for answers, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
+
+    /** The processor time after which the calls of another machine's batch are refused. */
+    static final long REMOTE_BODY_NANOS = 250_000_000;
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
@@ -75,7 +77,7 @@ public final class JsonRpc {
             return () -> false;
         }
         long begin = cpuNanos.getAsLong();
-        return () -> cpuNanos.getAsLong() - begin > WorkBudget.BURST_NANOS;
+        return () -> cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS;
     }
 
     private static RpcError notDone(String reason) {

@@ -40,12 +40,7 @@ public final class ThrottledCalls {
                         retry(Duration.ofNanos(wait), from, call, refuse);
                         return;
                     }
-                    long before = budget.cpuNanos();
-                    try {
-                        call.run();
-                    } finally {
-                        budget.charge(from, before, 1);
-                    }
+                    budget.run(from, 1, call);
                 },
                 refuse);
     }

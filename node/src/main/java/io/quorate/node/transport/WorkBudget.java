@@ -19,7 +19,10 @@ public final class WorkBudget {
     private static final long MAX_DEBT_NANOS = 200 * BURST_NANOS;
 
     /** Each new client has a burst of its own. So all other machines also wait while their common debt exceeds this. */
-    private static final long COMMON_BURST_NANOS = 5 * BURST_NANOS;
+    private static final long COMMON_BURST_NANOS = 3 * BURST_NANOS;
+
+    /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
+    private static final int MAX_SLOWDOWN = 8;
 
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
@@ -56,18 +59,26 @@ public final class WorkBudget {
         return Math.max(0, Math.max(own, common));
     }
 
-    /** Processor time of the calling thread. Read it before working for a client and pass it to {@link #charge}. */
-    public long cpuNanos() {
-        return clocks.cpuNanos().getAsLong();
-    }
-
     /**
-     * Charges a client for the calling thread's work.
+     * Runs a task on this thread, and charges a client for it. Another machine also pays for the time in which the task
+     * waited for a core. So on a busy machine it gets less, and the replica's thread need not compete with many.
      *
-     * @param before value of {@link #cpuNanos} before the work
      * @param times factor of the charge: above 1 for work that is less urgent
      */
-    public synchronized void charge(Origin from, long before, int times) {
+    public void run(Origin from, int times, Runnable task) {
+        long begin = clocks.nanos().getAsLong();
+        long cpuBegin = clocks.cpuNanos().getAsLong();
+        try {
+            task.run();
+        } finally {
+            long cpu = clocks.cpuNanos().getAsLong() - cpuBegin;
+            long elapsed = from.equals(Origin.LOOPBACK) ? 0 : clocks.nanos().getAsLong() - begin;
+            charge(from, times * Math.max(cpu, Math.min(elapsed, MAX_SLOWDOWN * cpu)));
+        }
+    }
+
+    /** Charges a client for this much work, in nanoseconds. */
+    public synchronized void charge(Origin from, long work) {
         long now = clocks.nanos().getAsLong();
         if (now - cleanedAt >= CLEANUP_NANOS) {
             cleanedAt = now;
@@ -80,7 +91,6 @@ public final class WorkBudget {
             networks.merge(account.network(), 1, Integer::sum);
         }
         long price = account.equals(Origin.LOOPBACK) ? 1 : remotePrice(account.network());
-        long work = times * (cpuNanos() - before);
         if (!account.equals(Origin.LOOPBACK)) {
             // One long task must not delay the others: its client pays for it.
             remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + REMOTE_PRICE * Math.min(work, BURST_NANOS);

@@ -179,7 +179,7 @@ class FeedTest {
         AtomicLong nanos = new AtomicLong();
         WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), nanos::get, () -> 0));
         Origin eve = Origin.named("eve");
-        budget.charge(eve, -Duration.ofSeconds(10).toNanos(), 1);
+        budget.charge(eve, Duration.ofSeconds(10).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc =
                     new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.quorate.node.http.ByteBudget;
 import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ class JsonRpcStandardTest {
                         throw new StackOverflowError("on purpose");
                     })),
             100,
-            () -> called.size() * WorkBudget.BURST_NANOS / 10);
+            () -> called.size() * JsonRpc.REMOTE_BODY_NANOS / 10);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(
@@ -386,9 +385,9 @@ class JsonRpcStandardTest {
         }
     }
 
-    /** Here each call takes a tenth of a second. */
+    /** Here each call takes a tenth of the time. */
     @Test
-    void aBatchOfAnotherMachineEndsAfterASecondOfWork() {
+    void aBatchOfAnotherMachineEndsWhenItsTimeIsUp() {
         String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
                 .toString();
         Caller remote = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0));

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class ThrottledCallsTest {
     @Test
     void onlySoManyCallsWaitForTheDebtsOfTheirClients() {
-        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 10_000_000_000L));
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 0));
         Origin stranger = Origin.named("stranger");
-        budget.charge(stranger, 0, 1);
+        budget.charge(stranger, 10_000_000_000L);
         AtomicInteger refused = new AtomicInteger();
         try (Workers workers = new Workers(1, 10_000)) {
             ThrottledCalls calls = new ThrottledCalls(workers, budget);
@@ -31,9 +31,9 @@ class ThrottledCallsTest {
 
     @Test
     void aCallThatWouldWaitForMinutesIsRefusedAtOnce() {
-        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 60_000_000_000L));
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 0));
         Origin stranger = Origin.named("stranger");
-        budget.charge(stranger, 0, 1);
+        budget.charge(stranger, 60_000_000_000L);
         CompletableFuture<String> outcome = new CompletableFuture<>();
         try (Workers workers = new Workers(1, 10)) {
             new ThrottledCalls(workers, budget)

@@ -17,9 +17,7 @@ class WorkBudgetTest {
     private final WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos));
 
     private void work(Origin from, long time) {
-        long before = budget.cpuNanos();
-        cpuNanos += time;
-        budget.charge(from, before, 1);
+        budget.run(from, 1, () -> cpuNanos += time);
     }
 
     /** Processor time per minute that clients get together if they always ask for more. */
@@ -80,7 +78,20 @@ class WorkBudgetTest {
         while (served < 100 && budget.waitNanos(Origin.named("greedy" + served)) == 0) {
             work(Origin.named("greedy" + served++), SECOND);
         }
-        assertThat(served).isEqualTo(3);
+        assertThat(served).isEqualTo(2);
+        assertThat(budget.waitNanos(Origin.LOOPBACK)).isZero();
+    }
+
+    @Test
+    void anotherMachinePaysForTheTimeInWhichItsTaskWaitedForACore() {
+        Runnable slowedDown = () -> {
+            cpuNanos += SECOND / 4;
+            nanos += SECOND;
+        };
+        budget.run(HEAVY, 1, slowedDown);
+        assertThat(budget.waitNanos(HEAVY)).isEqualTo(SECOND);
+
+        budget.run(Origin.LOOPBACK, 2, slowedDown);
         assertThat(budget.waitNanos(Origin.LOOPBACK)).isZero();
     }
 }

@@ -161,18 +161,20 @@ public final class Feed implements AutoCloseable {
     }
 
     private void turn() {
-        boolean more = false;
+        AtomicBoolean more = new AtomicBoolean();
         for (Subscriber subscriber : subscribers) {
             try {
-                long before = budget.cpuNanos();
-                more |= serve(subscriber);
-                budget.charge(subscriber.from(), before, CHARGE_FACTOR);
+                budget.run(subscriber.from(), CHARGE_FACTOR, () -> {
+                    if (serve(subscriber)) {
+                        more.set(true);
+                    }
+                });
             } catch (RuntimeException e) {
                 LOG.error("cannot notify a subscriber", e);
                 subscriber.peer().close(INTERNAL_ERROR, "a fault of the node");
             }
         }
-        if (more) {
+        if (more.get()) {
             wake();
         }
     }

@@ -34,11 +34,11 @@ final class CoreShare {
 
     /** Runs a task, and then keeps the thread waiting if the share is used up. An interrupt ends the wait. */
     void run(Runnable task) {
-        long before = budget.cpuNanos();
-        task.run();
         if (isValidator.getAsBoolean()) {
-            budget.charge(STRANGERS, before, price);
+            budget.run(STRANGERS, price, task);
             sleep.accept(budget.waitNanos(STRANGERS));
+        } else {
+            task.run();
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * Limits the processor time that each client may use (operations.md, HTTP). Used time becomes a debt, which shrinks as time
  * passes. A client whose debt exceeds the burst has to wait. Programs on this machine together get one core. All other machines
- * together get half a core, divided equally among those in debt, so that heavy users do not slow down light ones. Thread-safe.
+ * together get half a core, divided equally among those in debt, so that light users wait only while many heavy ones use it up. Thread-safe.
  */
 public final class WorkBudget {
     /** The debt up to which a client need not wait. */

@@ -76,16 +76,16 @@ public sealed interface Electorate {
             if (groups.stream().anyMatch(List::isEmpty)) {
                 throw new IllegalArgumentException("a group has no instance");
             }
+            int size = groups.stream().mapToInt(List::size).sum();
+            if (size == 0 || size > MAX_INSTANCES) {
+                throw new IllegalArgumentException(
+                        "groups have from 1 to " + MAX_INSTANCES + " instances together, not " + size);
+            }
             groups = groups.stream()
                     .map(group -> group.stream().sorted().toList())
                     .sorted(Comparator.comparing(group -> group.get(0)))
                     .toList();
-            List<String> all = sorted(groups);
-            if (all.isEmpty() || all.size() > MAX_INSTANCES) {
-                throw new IllegalArgumentException(
-                        "groups have from 1 to " + MAX_INSTANCES + " instances together, not " + all.size());
-            }
-            requireDifferent(all);
+            requireDifferent(sorted(groups));
             if (required < 1 || required > groups.size()) {
                 throw new IllegalArgumentException(
                         "of " + groups.size() + " groups, 1 to " + groups.size() + " can be required, not " + required);

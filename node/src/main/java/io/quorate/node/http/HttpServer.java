@@ -59,7 +59,7 @@ public final class HttpServer implements AutoCloseable {
     private final ByteBudget budget;
     private final HttpLimits limits;
     private final HttpService service;
-    private final WorkBudget reading = new WorkBudget(Clocks.system());
+    private final WorkBudget reading;
     private final int readPrice;
     private volatile boolean isDraining;
 
@@ -70,6 +70,7 @@ public final class HttpServer implements AutoCloseable {
         this.sockets = new SocketConnection.Shared(limits.sockets());
         this.budget = budget;
         this.service = service;
+        this.reading = new WorkBudget(Clocks.system(), service::viewsFail);
         this.readPrice = service.readPrice();
     }
 

@@ -18,4 +18,9 @@ public interface HttpService {
 
     /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
     int readPrice();
+
+    /** Whether views keep failing; then other machines get less ({@link io.quorate.node.transport.WorkBudget}). */
+    default boolean viewsFail() {
+        return false;
+    }
 }

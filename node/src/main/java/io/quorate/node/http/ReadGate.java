@@ -74,9 +74,15 @@ final class ReadGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Does not ask the budget again: the caller's other connections could keep this one waiting for ever. */
+    /** Does not ask for the caller's debt again: its other connections could keep this one waiting for ever. */
     private void resume(ChannelHandlerContext context) {
         pause = null;
+        if (budget.yieldsToConsensus(from)) {
+            pauseIfInDebt(context);
+        }
+        if (pause != null) {
+            return;
+        }
         if (asked) {
             asked = false;
             context.read();

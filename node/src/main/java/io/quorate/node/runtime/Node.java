@@ -196,6 +196,11 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
+    public boolean viewsFail() {
+        return parts.failingViews.persist();
+    }
+
+    @Override
     public ValidatorNames names() {
         return parts.names;
     }

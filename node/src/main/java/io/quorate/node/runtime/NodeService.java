@@ -133,6 +133,11 @@ public interface NodeService {
     /** Whether new blocks become final, as far as this node sees. */
     Progress progress();
 
+    /** Whether this node is a validator whose views keep failing. Costs next to nothing. */
+    default boolean viewsFail() {
+        return false;
+    }
+
     /** The names of validators. */
     ValidatorNames names();
 

@@ -13,6 +13,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.observe.ClockLog;
 import io.quorate.node.observe.DiskReserve;
+import io.quorate.node.observe.FailingViews;
 import io.quorate.node.observe.HaltObserver;
 import io.quorate.node.observe.Instrumentation;
 import io.quorate.node.observe.KeyCheck;
@@ -110,6 +111,7 @@ final class Wiring {
     final FinalityWaiters finalityWaiters;
     final Maintenance maintenance;
     final Instrumentation instruments;
+    final FailingViews failingViews = new FailingViews(System::nanoTime);
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
@@ -242,6 +244,7 @@ final class Wiring {
                         recent,
                         votingActivity,
                         notarizing,
+                        failingViews,
                         leaderClocks),
                 List.of(
                         certified,

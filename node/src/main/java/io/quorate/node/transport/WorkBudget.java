@@ -2,11 +2,14 @@ package io.quorate.node.transport;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits the processor time that each client may use (operations.md, HTTP). Used time becomes a debt, which shrinks as time
  * passes. A client whose debt exceeds the burst has to wait. Programs on this machine together get one core. All other machines
- * together get half a core, divided equally among those in debt, so that light users wait only while many heavy ones use it up. Thread-safe.
+ * together get half a core, divided equally among those in debt, so that light users wait only while many heavy ones use it up.
+ *
+ * <p>While views keep failing, consensus may need the cores: then other machines get a fortieth of one. Thread-safe.
  */
 public final class WorkBudget {
     /** The debt up to which a client need not wait. */
@@ -24,6 +27,9 @@ public final class WorkBudget {
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
     private static final int MAX_SLOWDOWN = 8;
 
+    private static final int PRICE_WHILE_FAILING = 40;
+    private static final long MAX_DEBT_WHILE_FAILING_NANOS = 20 * BURST_NANOS;
+
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
 
@@ -33,6 +39,7 @@ public final class WorkBudget {
     private static final Origin OTHERS = Origin.named("others");
 
     private final Clocks clocks;
+    private final BooleanSupplier viewsFail;
     /** The time at which the debt of each client is paid off. Clients without debt are absent. */
     private final Map<Origin, Long> paidOffAt = new HashMap<>();
 
@@ -42,13 +49,23 @@ public final class WorkBudget {
     /** The time at which the debt of all other machines together is paid off. */
     private long remotePaidOffAt;
 
+    /** The same for their work while views fail. That debt counts only as long as they do. */
+    private long failingPaidOffAt;
+
     private long cleanedAt;
 
-    /** Creates a budget in which no client has a debt. */
+    /** Creates a budget that does not depend on consensus. */
     public WorkBudget(Clocks clocks) {
+        this(clocks, () -> false);
+    }
+
+    /** Creates a budget in which no client has a debt. */
+    public WorkBudget(Clocks clocks, BooleanSupplier viewsFail) {
+        this.viewsFail = viewsFail;
         this.clocks = clocks;
         this.cleanedAt = clocks.nanos().getAsLong();
         this.remotePaidOffAt = cleanedAt;
+        this.failingPaidOffAt = cleanedAt;
     }
 
     /** How long a client has to wait for its next call, in nanoseconds; 0 if it does not have to. */
@@ -56,7 +73,15 @@ public final class WorkBudget {
         long now = clocks.nanos().getAsLong();
         long own = paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
         long common = from.equals(Origin.LOOPBACK) ? 0 : remotePaidOffAt - now - COMMON_BURST_NANOS;
-        return Math.max(0, Math.max(own, common));
+        // The wait for consensus is short, as it ends with the next final block.
+        return Math.max(yieldsToConsensus(from) ? BURST_NANOS / 2 : 0, Math.max(own, common));
+    }
+
+    /** Whether a client has to wait because views keep failing. */
+    public synchronized boolean yieldsToConsensus(Origin from) {
+        return failingPaidOffAt - clocks.nanos().getAsLong() > BURST_NANOS
+                && !from.equals(Origin.LOOPBACK)
+                && viewsFail.getAsBoolean();
     }
 
     /**
@@ -94,6 +119,10 @@ public final class WorkBudget {
         if (!account.equals(Origin.LOOPBACK)) {
             // One long task must not delay the others: its client pays for it.
             remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + REMOTE_PRICE * Math.min(work, BURST_NANOS);
+            if (viewsFail.getAsBoolean()) {
+                long debt = Math.max(0, failingPaidOffAt - now) + PRICE_WHILE_FAILING * work;
+                failingPaidOffAt = now + Math.min(debt, MAX_DEBT_WHILE_FAILING_NANOS);
+            }
         }
         long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + price * work;
         paidOffAt.put(account, now + Math.min(debt, MAX_DEBT_NANOS));

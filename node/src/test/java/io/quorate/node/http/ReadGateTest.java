@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Here each read takes a second, and leaves its sender with a wait of a second. */
 class ReadGateTest {
     private long cpuNanos;
-    private final WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos));
+    private boolean viewsFail;
+    private final WorkBudget budget =
+            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos), () -> viewsFail);
 
     private EmbeddedChannel connect(String from) {
         EmbeddedChannel channel = EmbeddedChannel.builder()
@@ -57,5 +59,16 @@ class ReadGateTest {
         assertThat(readsAfterASecond(channel)).isFalse();
         ReadGate.want(channel, true);
         assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void aPauseForConsensusLastsUntilViewsSucceedAgain() {
+        viewsFail = true;
+        EmbeddedChannel channel = connect("greedy");
+        channel.writeInbound("bytes");
+
+        assertThat(readsAfterASecond(channel)).isFalse();
+        viewsFail = false;
+        assertThat(readsAfterASecond(channel)).isTrue();
     }
 }

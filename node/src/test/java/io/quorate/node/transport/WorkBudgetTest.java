@@ -14,7 +14,9 @@ class WorkBudgetTest {
 
     private long nanos = -5;
     private long cpuNanos;
-    private final WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos));
+    private boolean viewsFail;
+    private final WorkBudget budget =
+            new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos), () -> viewsFail);
 
     private void work(Origin from, long time) {
         budget.run(from, 1, () -> cpuNanos += time);
@@ -93,5 +95,23 @@ class WorkBudgetTest {
 
         budget.run(Origin.LOOPBACK, 2, slowedDown);
         assertThat(budget.waitNanos(Origin.LOOPBACK)).isZero();
+    }
+
+    @Test
+    void whileViewsFailOtherMachinesGetAFortiethOfACore() {
+        viewsFail = true;
+
+        assertThat(timePerMinute(40, HEAVY)).isBetween(1_400 * MILLISECOND, 1_600 * MILLISECOND);
+        assertThat(timePerMinute(1, Origin.LOOPBACK)).isEqualTo(60 * SECOND);
+    }
+
+    @Test
+    void theNextFinalBlockEndsTheWaitForConsensus() {
+        viewsFail = true;
+        work(HEAVY, 100 * MILLISECOND);
+        assertThat(budget.waitNanos(LIGHT)).isPositive();
+
+        viewsFail = false;
+        assertThat(budget.waitNanos(HEAVY)).isZero();
     }
 }

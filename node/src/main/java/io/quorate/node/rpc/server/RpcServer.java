@@ -72,7 +72,7 @@ public final class RpcServer implements AutoCloseable {
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
         List<RpcMethod> methods = Methods.of(node, keys, workers, config, clocks);
-        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks));
+        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::viewsFail));
         List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
                 .toList();
         JsonRpc rpc = new JsonRpc(
@@ -81,9 +81,10 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
+                node,
                 new Probe(node, workers, node::unhealthy),
                 new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
-                new ThrottledCalls(workers, new WorkBudget(clocks)),
+                new ThrottledCalls(workers, new WorkBudget(clocks, node::viewsFail)),
                 rpc,
                 feed,
                 held,
@@ -151,6 +152,7 @@ public final class RpcServer implements AutoCloseable {
     /** Routes requests. */
     private record Service(
             RpcConfig config,
+            NodeService node,
             Probe health,
             Probe ready,
             ThrottledCalls throttled,
@@ -173,6 +175,7 @@ public final class RpcServer implements AutoCloseable {
 
         Service(
                 RpcConfig config,
+                NodeService node,
                 Probe health,
                 Probe ready,
                 ThrottledCalls throttled,
@@ -183,6 +186,7 @@ public final class RpcServer implements AutoCloseable {
                 Dashboard dashboard) {
             this(
                     config,
+                    node,
                     health,
                     ready,
                     throttled,
@@ -247,6 +251,11 @@ public final class RpcServer implements AutoCloseable {
                             config.http().sockets(),
                             drain))
                     : Optional.empty();
+        }
+
+        @Override
+        public boolean viewsFail() {
+            return node.viewsFail();
         }
 
         @Override

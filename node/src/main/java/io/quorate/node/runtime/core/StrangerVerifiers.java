@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Verifies the messages of strangers. Anybody can create keys, transactions and copies of old messages, so all strangers
@@ -54,6 +55,7 @@ final class StrangerVerifiers implements AutoCloseable {
     private final Check check;
     private final Beat beat;
     private final CoreShare messageShare;
+    private final CoreShare transactionShare;
     private final FairQueue<PeerId> messages = new FairQueue<>(QUEUE, BYTES);
     private final PacedQueue transactions;
     private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
@@ -67,15 +69,19 @@ final class StrangerVerifiers implements AutoCloseable {
 
     private final AtomicLong dropped = new AtomicLong();
 
-    /** @param unwanted whether a transaction is dropped unverified */
+    /**
+     * @param unwanted whether a transaction is dropped unverified
+     * @param shares creates the share of a core for each of the two threads
+     */
     StrangerVerifiers(
             Check check,
             StrangerPace pace,
             Beat beat,
             Predicate<Transaction> unwanted,
-            CoreShare messageShare,
+            Supplier<CoreShare> shares,
             LongSupplier nanoClock) {
-        this.messageShare = messageShare;
+        this.messageShare = shares.get();
+        this.transactionShare = shares.get();
         this.beat = beat;
         this.check = check;
         this.unwanted = unwanted;
@@ -139,7 +145,8 @@ final class StrangerVerifiers implements AutoCloseable {
             for (; next.isPresent(); next = transactions.poll()) {
                 paid.add(next.get());
             }
-            paid.forEach(task -> task.run().run());
+            // A transaction that is dropped gets its price back, so the price is no limit on the time to look at it.
+            paid.forEach(task -> transactionShare.run(task.run()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the node stops
         }

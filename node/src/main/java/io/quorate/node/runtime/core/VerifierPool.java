@@ -42,7 +42,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private static final int CONSENSUS_QUEUE = 8_192;
     private static final int BULK_QUEUE = 4_096;
 
-    /** Strangers get a tenth of a core for their messages, and a quarter for their blocks ({@link CoreShare}). */
+    /** Strangers get a tenth of a core each for their messages and transactions, and a quarter for their blocks ({@link CoreShare}). */
     private static final int STRANGER_MESSAGE_PRICE = 5;
 
     private static final int STRANGER_BLOCK_PRICE = 2;
@@ -134,7 +134,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
                 unwanted,
-                new CoreShare(STRANGER_MESSAGE_PRICE, isValidator),
+                () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator),
                 nanoClock);
         this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator);
     }

@@ -70,7 +70,7 @@ public final class HttpServer implements AutoCloseable {
         this.sockets = new SocketConnection.Shared(limits.sockets());
         this.budget = budget;
         this.service = service;
-        this.reading = new WorkBudget(Clocks.system(), service::viewsFail);
+        this.reading = new WorkBudget(Clocks.system(), service::blocksAreLate);
         this.readPrice = service.readPrice();
     }
 

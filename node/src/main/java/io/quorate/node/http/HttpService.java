@@ -19,8 +19,8 @@ public interface HttpService {
     /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
     int readPrice();
 
-    /** Whether views keep failing; then other machines get less ({@link io.quorate.node.transport.WorkBudget}). */
-    default boolean viewsFail() {
+    /** Whether blocks are late; then other machines get less ({@link io.quorate.node.transport.WorkBudget}). */
+    default boolean blocksAreLate() {
         return false;
     }
 }

@@ -196,8 +196,8 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean viewsFail() {
-        return parts.failingViews.persist();
+    public boolean blocksAreLate() {
+        return parts.lateBlocks.isLate() && consensus().self().isPresent();
     }
 
     @Override

@@ -133,8 +133,8 @@ public interface NodeService {
     /** Whether new blocks become final, as far as this node sees. */
     Progress progress();
 
-    /** Whether this node is a validator whose views keep failing. Costs next to nothing. */
-    default boolean viewsFail() {
+    /** Whether this node is a validator whose next final block is late. Costs next to nothing. */
+    default boolean blocksAreLate() {
         return false;
     }
 

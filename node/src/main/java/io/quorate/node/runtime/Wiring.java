@@ -13,10 +13,10 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.observe.ClockLog;
 import io.quorate.node.observe.DiskReserve;
-import io.quorate.node.observe.FailingViews;
 import io.quorate.node.observe.HaltObserver;
 import io.quorate.node.observe.Instrumentation;
 import io.quorate.node.observe.KeyCheck;
+import io.quorate.node.observe.LateBlocks;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.Levels;
 import io.quorate.node.observe.LogObserver;
@@ -111,7 +111,7 @@ final class Wiring {
     final FinalityWaiters finalityWaiters;
     final Maintenance maintenance;
     final Instrumentation instruments;
-    final FailingViews failingViews = new FailingViews(System::nanoTime);
+    final LateBlocks lateBlocks;
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
@@ -190,6 +190,7 @@ final class Wiring {
                 () -> published.snapshot().self().isPresent(),
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 System::nanoTime));
+        this.lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime);
         this.stallDetector = new StallDetector(
                 names,
                 genesis.blockInterval(),
@@ -244,7 +245,7 @@ final class Wiring {
                         recent,
                         votingActivity,
                         notarizing,
-                        failingViews,
+                        lateBlocks,
                         leaderClocks),
                 List.of(
                         certified,

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * passes. A client whose debt exceeds the burst has to wait. Programs on this machine together get one core. All other machines
  * together get half a core, divided equally among those in debt, so that light users wait only while many heavy ones use it up.
  *
- * <p>While views keep failing, consensus may need the cores: then other machines get a fortieth of one. Thread-safe.
+ * <p>While blocks are late, consensus may need the cores: then other machines get a fortieth of one. Thread-safe.
  */
 public final class WorkBudget {
     /** The debt up to which a client need not wait. */
@@ -27,8 +27,12 @@ public final class WorkBudget {
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
     private static final int MAX_SLOWDOWN = 8;
 
-    private static final int PRICE_WHILE_FAILING = 40;
-    private static final long MAX_DEBT_WHILE_FAILING_NANOS = 20 * BURST_NANOS;
+    private static final int PRICE_WHILE_LATE = 40;
+
+    /** Half a second of work: enough to ask a halted validator what is wrong, though its code is not compiled yet. */
+    private static final long BURST_WHILE_LATE_NANOS = 20 * BURST_NANOS;
+
+    private static final long MAX_DEBT_WHILE_LATE_NANOS = 60 * BURST_NANOS;
 
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
@@ -39,7 +43,7 @@ public final class WorkBudget {
     private static final Origin OTHERS = Origin.named("others");
 
     private final Clocks clocks;
-    private final BooleanSupplier viewsFail;
+    private final BooleanSupplier blocksAreLate;
     /** The time at which the debt of each client is paid off. Clients without debt are absent. */
     private final Map<Origin, Long> paidOffAt = new HashMap<>();
 
@@ -49,8 +53,8 @@ public final class WorkBudget {
     /** The time at which the debt of all other machines together is paid off. */
     private long remotePaidOffAt;
 
-    /** The same for their work while views fail. That debt counts only as long as they do. */
-    private long failingPaidOffAt;
+    /** The same for their work while blocks are late. That debt counts only as long as they are. */
+    private long latePaidOffAt;
 
     private long cleanedAt;
 
@@ -60,12 +64,12 @@ public final class WorkBudget {
     }
 
     /** Creates a budget in which no client has a debt. */
-    public WorkBudget(Clocks clocks, BooleanSupplier viewsFail) {
-        this.viewsFail = viewsFail;
+    public WorkBudget(Clocks clocks, BooleanSupplier blocksAreLate) {
+        this.blocksAreLate = blocksAreLate;
         this.clocks = clocks;
         this.cleanedAt = clocks.nanos().getAsLong();
         this.remotePaidOffAt = cleanedAt;
-        this.failingPaidOffAt = cleanedAt;
+        this.latePaidOffAt = cleanedAt;
     }
 
     /** How long a client has to wait for its next call, in nanoseconds; 0 if it does not have to. */
@@ -77,11 +81,11 @@ public final class WorkBudget {
         return Math.max(yieldsToConsensus(from) ? BURST_NANOS / 2 : 0, Math.max(own, common));
     }
 
-    /** Whether a client has to wait because views keep failing. */
+    /** Whether a client has to wait because blocks are late. */
     public synchronized boolean yieldsToConsensus(Origin from) {
-        return failingPaidOffAt - clocks.nanos().getAsLong() > BURST_NANOS
+        return latePaidOffAt - clocks.nanos().getAsLong() > BURST_WHILE_LATE_NANOS
                 && !from.equals(Origin.LOOPBACK)
-                && viewsFail.getAsBoolean();
+                && blocksAreLate.getAsBoolean();
     }
 
     /**
@@ -119,9 +123,9 @@ public final class WorkBudget {
         if (!account.equals(Origin.LOOPBACK)) {
             // One long task must not delay the others: its client pays for it.
             remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + REMOTE_PRICE * Math.min(work, BURST_NANOS);
-            if (viewsFail.getAsBoolean()) {
-                long debt = Math.max(0, failingPaidOffAt - now) + PRICE_WHILE_FAILING * work;
-                failingPaidOffAt = now + Math.min(debt, MAX_DEBT_WHILE_FAILING_NANOS);
+            if (blocksAreLate.getAsBoolean()) {
+                long debt = Math.max(0, latePaidOffAt - now) + PRICE_WHILE_LATE * work;
+                latePaidOffAt = now + Math.min(debt, MAX_DEBT_WHILE_LATE_NANOS);
             }
         }
         long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + price * work;

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Here each read takes a second, and leaves its sender with a wait of a second. */
 class ReadGateTest {
     private long cpuNanos;
-    private boolean viewsFail;
+    private boolean blocksAreLate;
     private final WorkBudget budget =
-            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos), () -> viewsFail);
+            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos), () -> blocksAreLate);
 
     private EmbeddedChannel connect(String from) {
         EmbeddedChannel channel = EmbeddedChannel.builder()
@@ -62,13 +62,13 @@ class ReadGateTest {
     }
 
     @Test
-    void aPauseForConsensusLastsUntilViewsSucceedAgain() {
-        viewsFail = true;
+    void aPauseForConsensusLastsUntilABlockIsFinal() {
+        blocksAreLate = true;
         EmbeddedChannel channel = connect("greedy");
         channel.writeInbound("bytes");
 
         assertThat(readsAfterASecond(channel)).isFalse();
-        viewsFail = false;
+        blocksAreLate = false;
         assertThat(readsAfterASecond(channel)).isTrue();
     }
 }

@@ -14,9 +14,9 @@ class WorkBudgetTest {
 
     private long nanos = -5;
     private long cpuNanos;
-    private boolean viewsFail;
+    private boolean blocksAreLate;
     private final WorkBudget budget =
-            new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos), () -> viewsFail);
+            new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos), () -> blocksAreLate);
 
     private void work(Origin from, long time) {
         budget.run(from, 1, () -> cpuNanos += time);
@@ -98,20 +98,22 @@ class WorkBudgetTest {
     }
 
     @Test
-    void whileViewsFailOtherMachinesGetAFortiethOfACore() {
-        viewsFail = true;
+    void whileBlocksAreLateOtherMachinesGetAFortiethOfACore() {
+        blocksAreLate = true;
 
-        assertThat(timePerMinute(40, HEAVY)).isBetween(1_400 * MILLISECOND, 1_600 * MILLISECOND);
+        assertThat(timePerMinute(40, HEAVY)).isBetween(1_900 * MILLISECOND, 2_100 * MILLISECOND);
         assertThat(timePerMinute(1, Origin.LOOPBACK)).isEqualTo(60 * SECOND);
     }
 
     @Test
     void theNextFinalBlockEndsTheWaitForConsensus() {
-        viewsFail = true;
-        work(HEAVY, 100 * MILLISECOND);
+        blocksAreLate = true;
+        work(HEAVY, 400 * MILLISECOND);
+        assertThat(budget.waitNanos(LIGHT)).as("a first half second is free").isZero();
+        work(Origin.named("another"), 200 * MILLISECOND);
         assertThat(budget.waitNanos(LIGHT)).isPositive();
 
-        viewsFail = false;
+        blocksAreLate = false;
         assertThat(budget.waitNanos(HEAVY)).isZero();
     }
 }

@@ -72,7 +72,7 @@ public final class RpcServer implements AutoCloseable {
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
         List<RpcMethod> methods = Methods.of(node, keys, workers, config, clocks);
-        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::viewsFail));
+        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::blocksAreLate));
         List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
                 .toList();
         JsonRpc rpc = new JsonRpc(
@@ -84,7 +84,7 @@ public final class RpcServer implements AutoCloseable {
                 node,
                 new Probe(node, workers, node::unhealthy),
                 new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
-                new ThrottledCalls(workers, new WorkBudget(clocks, node::viewsFail)),
+                new ThrottledCalls(workers, new WorkBudget(clocks, node::blocksAreLate)),
                 rpc,
                 feed,
                 held,
@@ -254,8 +254,8 @@ public final class RpcServer implements AutoCloseable {
         }
 
         @Override
-        public boolean viewsFail() {
-            return node.viewsFail();
+        public boolean blocksAreLate() {
+            return node.blocksAreLate();
         }
 
         @Override

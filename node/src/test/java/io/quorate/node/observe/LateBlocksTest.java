@@ -1,0 +1,49 @@
+package io.quorate.node.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.Signature;
+import io.quorate.node.EmptyBlocks;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LateBlocksTest {
+    private long nanos;
+    private final LateBlocks blocks = new LateBlocks(Duration.ofSeconds(10), () -> nanos);
+
+    private boolean isLateAfterHalfASecond() {
+        nanos += Duration.ofMillis(500).toNanos();
+        return blocks.isLate();
+    }
+
+    private void giveUp(long view) {
+        blocks.cast(new Vote(Subject.nullify(Round.of(1, view)), new ValidatorIndex(0), Signature.of(new byte[64])));
+    }
+
+    @Test
+    void blocksAreLateFromAWhileAfterTheFirstNullifyUntilABlockIsFinal() {
+        assertThat(isLateAfterHalfASecond()).isFalse();
+        giveUp(1);
+        assertThat(isLateAfterHalfASecond()).as("one leader may be down").isFalse();
+        giveUp(2);
+        assertThat(isLateAfterHalfASecond()).isTrue();
+
+        blocks.finalized(Round.of(1, 3), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+        assertThat(isLateAfterHalfASecond()).isFalse();
+    }
+
+    /** On a slow machine the timers grow, and no view is given up for a long time. */
+    @Test
+    void blocksAreLateAWhileAfterTheIntervalThoughNoViewHasFailed() {
+        nanos += Duration.ofSeconds(10).toNanos();
+
+        assertThat(isLateAfterHalfASecond()).isFalse();
+        assertThat(isLateAfterHalfASecond()).isTrue();
+    }
+}

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits how often one statement logs a stack trace. A stranger who finds a bug could else fill the disk with it.
+ * Limits how often one statement logs a stack trace. A stranger who finds a bug could otherwise fill the disk with it.
  * Thread-safe.
  */
 final class StackTraceLimit extends Filter<ILoggingEvent> {

@@ -26,8 +26,10 @@ import java.util.Optional;
  * state, so all nodes agree on these, too.
  */
 final class DecisionUpkeep implements Prunings.Released {
-    /** Maximum number of decisions that a block closes (ledger.md, Decisions). A leader cannot leave them out, so they must
-     * take little time even on a busy machine. Each may move twenty entries of the queue of deadlines. */
+    /**
+     * Maximum number of decisions that a block closes (ledger.md, Decisions). A leader cannot leave them out, so they must
+     * take little time even on a busy machine. Each may move twenty entries of the queue of deadlines.
+     */
     static final int CLOSINGS = 100;
 
     private final Overlay state;

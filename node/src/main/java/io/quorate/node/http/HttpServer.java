@@ -59,7 +59,9 @@ public final class HttpServer implements AutoCloseable {
     private final ByteBudget budget;
     private final HttpLimits limits;
     private final HttpService service;
-    private final WorkBudget reading;
+    /** It does not yield to consensus: a probe must get through when blocks are late. */
+    private final WorkBudget reading = new WorkBudget(Clocks.system());
+
     private final int readPrice;
     private volatile boolean isDraining;
 
@@ -70,7 +72,6 @@ public final class HttpServer implements AutoCloseable {
         this.sockets = new SocketConnection.Shared(limits.sockets());
         this.budget = budget;
         this.service = service;
-        this.reading = new WorkBudget(Clocks.system(), service::blocksAreLate);
         this.readPrice = service.readPrice();
     }
 

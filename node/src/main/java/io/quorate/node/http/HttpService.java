@@ -18,9 +18,4 @@ public interface HttpService {
 
     /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
     int readPrice();
-
-    /** Whether blocks are late; then other machines get less ({@link io.quorate.node.transport.WorkBudget}). */
-    default boolean blocksAreLate() {
-        return false;
-    }
 }

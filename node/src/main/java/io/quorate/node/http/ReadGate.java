@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges another machine for the time that its connection takes of the event loop, and reads no more while it is in debt. No call pays
- * for empty frames, chunks of one byte or refused requests, and they cost the sender nearly nothing. Event loop only.
+ * Charges another machine for the time that its connection takes of the event loop, and reads no more while it is in
+ * debt. No call pays for empty frames, chunks of one byte or refused requests, and they cost the sender nearly nothing.
+ * Event loop only.
  */
 final class ReadGate extends ChannelDuplexHandler {
     private final WorkBudget budget;
@@ -77,12 +78,6 @@ final class ReadGate extends ChannelDuplexHandler {
     /** Does not ask for the caller's debt again: its other connections could keep this one waiting for ever. */
     private void resume(ChannelHandlerContext context) {
         pause = null;
-        if (budget.yieldsToConsensus(from)) {
-            pauseIfInDebt(context);
-        }
-        if (pause != null) {
-            return;
-        }
         if (asked) {
             asked = false;
             context.read();

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class WorkBudget {
     /** The debt up to which a client need not wait. */
-    public static final long BURST_NANOS = 1_000_000_000;
+    static final long BURST_NANOS = 1_000_000_000;
 
     /**
      * Maximum debt of a client, so that it is served again soon after a time of high load. It is the price of one longest
@@ -78,12 +78,12 @@ public final class WorkBudget {
         long own = paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
         long common = from.equals(Origin.LOOPBACK) ? 0 : remotePaidOffAt - now - COMMON_BURST_NANOS;
         // The wait for consensus is short, as it ends with the next final block.
-        return Math.max(yieldsToConsensus(from) ? BURST_NANOS / 2 : 0, Math.max(own, common));
+        return Math.max(yieldsToConsensus(from, now) ? BURST_NANOS / 2 : 0, Math.max(own, common));
     }
 
     /** Whether a client has to wait because blocks are late. */
-    public synchronized boolean yieldsToConsensus(Origin from) {
-        return latePaidOffAt - clocks.nanos().getAsLong() > BURST_WHILE_LATE_NANOS
+    private boolean yieldsToConsensus(Origin from, long now) {
+        return latePaidOffAt - now > BURST_WHILE_LATE_NANOS
                 && !from.equals(Origin.LOOPBACK)
                 && blocksAreLate.getAsBoolean();
     }

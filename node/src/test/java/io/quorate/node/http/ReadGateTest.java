@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Here each read takes a second, and leaves its sender with a wait of a second. */
 class ReadGateTest {
     private long cpuNanos;
-    private boolean blocksAreLate;
-    private final WorkBudget budget =
-            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos), () -> blocksAreLate);
+    private final WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos));
 
     private EmbeddedChannel connect(String from) {
         EmbeddedChannel channel = EmbeddedChannel.builder()
@@ -59,16 +57,5 @@ class ReadGateTest {
         assertThat(readsAfterASecond(channel)).isFalse();
         ReadGate.want(channel, true);
         assertThat(channel.config().isAutoRead()).isTrue();
-    }
-
-    @Test
-    void aPauseForConsensusLastsUntilABlockIsFinal() {
-        blocksAreLate = true;
-        EmbeddedChannel channel = connect("greedy");
-        channel.writeInbound("bytes");
-
-        assertThat(readsAfterASecond(channel)).isFalse();
-        blocksAreLate = false;
-        assertThat(readsAfterASecond(channel)).isTrue();
     }
 }

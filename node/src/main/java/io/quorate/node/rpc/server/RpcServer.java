@@ -81,7 +81,6 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
-                node,
                 new Probe(node, workers, node::unhealthy),
                 new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
                 new ThrottledCalls(workers, new WorkBudget(clocks, node::blocksAreLate)),
@@ -152,7 +151,6 @@ public final class RpcServer implements AutoCloseable {
     /** Routes requests. */
     private record Service(
             RpcConfig config,
-            NodeService node,
             Probe health,
             Probe ready,
             ThrottledCalls throttled,
@@ -175,7 +173,6 @@ public final class RpcServer implements AutoCloseable {
 
         Service(
                 RpcConfig config,
-                NodeService node,
                 Probe health,
                 Probe ready,
                 ThrottledCalls throttled,
@@ -186,7 +183,6 @@ public final class RpcServer implements AutoCloseable {
                 Dashboard dashboard) {
             this(
                     config,
-                    node,
                     health,
                     ready,
                     throttled,
@@ -251,11 +247,6 @@ public final class RpcServer implements AutoCloseable {
                             config.http().sockets(),
                             drain))
                     : Optional.empty();
-        }
-
-        @Override
-        public boolean blocksAreLate() {
-            return node.blocksAreLate();
         }
 
         @Override

@@ -90,7 +90,7 @@ record BallotFile(
             return Optional.empty();
         }
         try {
-            BallotFile found = read(CliJson.MAPPER.readTree(PrivateFile.read(file, MAX_BYTES)));
+            BallotFile found = read(CliJson.mapper().readTree(PrivateFile.read(file, MAX_BYTES)));
             if (!found.chain.equals(chain) || !found.decision.equals(decision) || !found.instance.equals(instance)) {
                 throw OperatorException.failure("ballot " + file + " is another one: it was moved or changed");
             }

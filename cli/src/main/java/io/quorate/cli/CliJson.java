@@ -2,16 +2,24 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** JSON for requests and for {@code --json} output. */
 final class CliJson {
-    static final JsonMapper MAPPER = new JsonMapper();
+    /** A mapper takes a tenth of a second to start, and a command that only builds a tree needs none. */
+    private static final class Lazy {
+        static final JsonMapper MAPPER = new JsonMapper();
+    }
 
     private CliJson() {}
 
+    static JsonMapper mapper() {
+        return Lazy.MAPPER;
+    }
+
     static ObjectNode object() {
-        return MAPPER.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
     static String text(JsonNode node, String member) {

@@ -43,8 +43,15 @@ import picocli.CommandLine.Option;
             "  quorate key inspect --alice --json",
             "  quorate key generate --purpose validator --base-path /var/lib/quorate --passphrase-file secret"
         })
-record KeyCommand(Terminal terminal) {
+final class KeyCommand {
     private static final int MAX_SEED_FILE_BYTES = 4096;
+
+    // Not a record: picocli calls toString, and a record takes 30 ms to make its own.
+    private final Terminal terminal;
+
+    KeyCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     /** The command with this subcommand, or with all if there is no such one. To build all takes longer than to run one. */
     CommandSpec specification(String wanted) {
@@ -188,7 +195,7 @@ record KeyCommand(Terminal terminal) {
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         Path directory = NodeKeys.directory(basePath);
         Keystore keystore = AccountOptions.keystore(basePath);
-        ArrayNode all = CliJson.MAPPER.createArrayNode();
+        ArrayNode all = CliJson.object().arrayNode();
         for (String name : keystore.list()) {
             Optional<KeyDescription> found = keystore.describe(name);
             if (found.isEmpty()) {

@@ -19,7 +19,14 @@ import picocli.CommandLine.Parameters;
         header = "Read and write the key-value store.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get colour"})
-record KvCommand(Terminal terminal) {
+final class KvCommand {
+
+    private final Terminal terminal;
+
+    KvCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
     @Command(
             name = "get",
             header = "Print the value of a key.",

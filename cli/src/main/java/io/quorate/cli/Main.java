@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.client.RpcConnection;
 import io.quorate.client.text.Nearest;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.provider.CorrettoProvider;
@@ -9,11 +10,8 @@ import io.quorate.node.daemon.Signals;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Calendar;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TimeZone;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -41,8 +39,11 @@ public final class Main {
             Runnable stop = () -> System.exit(0);
             Signals.on("TERM", stop);
             Signals.on("INT", stop);
-        } else if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
-            CorrettoProvider.forgo();
+        } else {
+            warmUp(args);
+            if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
+                CorrettoProvider.forgo();
+            }
         }
         adoptHome();
         Terminal terminal = Terminal.system();
@@ -51,9 +52,6 @@ public final class Main {
             SystemText.check(words, terminal.environment());
         } catch (OperatorException e) {
             System.exit(failed(e, words, terminal));
-        }
-        if (!isNode(args)) {
-            warmUp();
         }
         int status = run(args, terminal, Daemon::run);
         endHttpClients();
@@ -65,14 +63,20 @@ public final class Main {
     }
 
     /**
-     * Does slow first steps of libraries on another core, while picocli reads the command line. The first calendar loads
-     * the data of locales, and the first logger searches all jars.
+     * Does slow first steps of libraries on another core, while picocli reads the command line. Bouncy Castle asks for the
+     * first logger, which searches all jars. Jackson loads the data of locales.
      */
-    private static void warmUp() {
+    private static void warmUp(String[] args) {
+        List<String> words = List.of(args);
+        boolean aboutKeys = args[0].equals("key");
         Thread thread = new Thread(
                 () -> {
-                    var unused = System.getLogger(Main.class.getName());
-                    var unusedToo = Calendar.getInstance(TimeZone.getTimeZone("UTC"), Locale.US);
+                    if (aboutKeys || words.contains("--key")) {
+                        var unused = System.getLogger(Main.class.getName());
+                    }
+                    if (!aboutKeys || words.contains("--json")) {
+                        var unused = RpcConnection.parameters();
+                    }
                 },
                 "warm-up");
         thread.setDaemon(true);

@@ -43,7 +43,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
     static final String FORMAT = "quorate signing history 2";
 
     /** Strict, because a second history or a second floor in the file must not be ignored. */
-    private static final ObjectReader READER = CliJson.MAPPER
+    private static final ObjectReader READER = CliJson.mapper()
             .reader()
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);

@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
 final class SendCommand extends ClientCommand {
     private static final int MAX_BYTES = 1 << 20;
     /** Strict, because a repeated member or text after the first value would otherwise be ignored silently. */
-    private static final ObjectReader STRICT = CliJson.MAPPER
+    private static final ObjectReader STRICT = CliJson.mapper()
             .reader()
             .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);

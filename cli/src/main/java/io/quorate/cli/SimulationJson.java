@@ -25,7 +25,7 @@ final class SimulationJson {
         ArrayNode rounds = report.putArray("rounds");
         lessons.forEach(roundSummary -> rounds.add(round(roundSummary)));
         report.set("outcome", outcome(runResult));
-        report.set("detected", CliJson.MAPPER.valueToTree(suspects));
+        report.set("detected", CliJson.mapper().valueToTree(suspects));
         return report;
     }
 
@@ -33,7 +33,7 @@ final class SimulationJson {
         VotingPower total = new VotingPower(scenario.totalPower());
         ObjectNode node = CliJson.object();
         node.put("nodes", scenario.nodes());
-        node.set("powers", CliJson.MAPPER.valueToTree(scenario.powers()));
+        node.set("powers", CliJson.mapper().valueToTree(scenario.powers()));
         ArrayNode liars = node.putArray("faulty");
         for (ByzantineValidator byzantineValidator : scenario.faulty()) {
             ObjectNode liar = liars.addObject().put("node", byzantineValidator.node());
@@ -53,7 +53,7 @@ final class SimulationJson {
                 .put("epoch", roundSummary.epoch())
                 .put("view", roundSummary.view());
         node.put("leader", roundSummary.leader());
-        node.set("proposals", CliJson.MAPPER.valueToTree(roundSummary.proposals()));
+        node.set("proposals", CliJson.mapper().valueToTree(roundSummary.proposals()));
         ArrayNode votes = node.putArray("votes");
         for (Ballot ballot : roundSummary.ballots()) {
             votes.addObject()
@@ -76,7 +76,7 @@ final class SimulationJson {
         } else {
             node.put("result", "open");
         }
-        node.set("detected", CliJson.MAPPER.valueToTree(roundSummary.detected()));
+        node.set("detected", CliJson.mapper().valueToTree(roundSummary.detected()));
         return node;
     }
 
@@ -93,8 +93,8 @@ final class SimulationJson {
         node.put("height", runResult.height()).put("heightAtHeal", runResult.heightAtHeal());
         node.put("transactions", runResult.transactions()).put("messages", runResult.messages());
         node.put("crashes", runResult.crashes()).put("virtualMicros", runResult.virtualMicros());
-        node.set("accused", CliJson.MAPPER.valueToTree(runResult.accused()));
-        node.set("punished", CliJson.MAPPER.valueToTree(runResult.punished()));
+        node.set("accused", CliJson.mapper().valueToTree(runResult.accused()));
+        node.set("punished", CliJson.mapper().valueToTree(runResult.punished()));
         runResult
                 .forensics()
                 .ifPresent(report -> node.putObject("forensics")

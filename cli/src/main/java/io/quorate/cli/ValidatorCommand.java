@@ -34,8 +34,14 @@ import picocli.CommandLine.Option;
             "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate",
             "  quorate validator unjail --base-path /var/lib/quorate"
         })
-record ValidatorCommand(Terminal terminal) {
+final class ValidatorCommand {
     private static final Duration SHORT = Duration.ofMinutes(2);
+
+    private final Terminal terminal;
+
+    ValidatorCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Command(
             name = "status",

@@ -155,8 +155,8 @@ class MainTest {
 
     @Test
     void inspectPrintsJson() throws IOException {
-        JsonNode alice = CliJson.MAPPER.readTree(
-                run("key", "inspect", "--alice", "--json").out());
+        JsonNode alice = CliJson.mapper()
+                .readTree(run("key", "inspect", "--alice", "--json").out());
 
         assertThat(alice.path("peerId").asText()).isEqualTo("12D3KooWLkec5mt8tz1sNZW8MMmFfMfwwMJbcpK9BhbET2dN2wj8");
         assertThat(alice.path("nodePublicKey").asText()).hasSize(64);
@@ -170,23 +170,24 @@ class MainTest {
         String second = directory.resolve("second").toString();
         String seed = directory.resolve("seed").toString();
 
-        JsonNode made = CliJson.MAPPER.readTree(
-                run("key", "generate", "--purpose", "node", "--base-path", first, "--no-passphrase", "--json")
+        JsonNode made = CliJson.mapper()
+                .readTree(run("key", "generate", "--purpose", "node", "--base-path", first, "--no-passphrase", "--json")
                         .out());
         CommandResult exported =
                 run("key", "export", "--base-path", first, "--name", "node", "--out", seed, "--no-passphrase");
-        JsonNode reloadConfig = CliJson.MAPPER.readTree(run(
-                        "key",
-                        "import",
-                        "--purpose",
-                        "node",
-                        "--base-path",
-                        second,
-                        "--in",
-                        seed,
-                        "--no-passphrase",
-                        "--json")
-                .out());
+        JsonNode reloadConfig = CliJson.mapper()
+                .readTree(run(
+                                "key",
+                                "import",
+                                "--purpose",
+                                "node",
+                                "--base-path",
+                                second,
+                                "--in",
+                                seed,
+                                "--no-passphrase",
+                                "--json")
+                        .out());
 
         assertThat(exported.out())
                 .doesNotContain(Files.readString(Path.of(seed)).strip());

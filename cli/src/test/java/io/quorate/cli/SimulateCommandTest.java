@@ -204,7 +204,7 @@ class SimulateCommandTest {
     }
 
     private static JsonNode json(String... words) throws IOException {
-        return CliJson.MAPPER.readTree(run(words).out());
+        return CliJson.mapper().readTree(run(words).out());
     }
 
     @Test
@@ -310,7 +310,7 @@ class SimulateCommandTest {
     @Test
     void jsonDescribesTheRun() throws IOException {
         CommandResult commandResult = run("simulate", "--nodes", "4", "--faulty", "1", "--rounds", "4", "--json");
-        JsonNode report = CliJson.MAPPER.readTree(commandResult.out());
+        JsonNode report = CliJson.mapper().readTree(commandResult.out());
         assertThat(report.at("/configuration/quorum").asLong()).isEqualTo(3);
         assertThat(report.at("/rounds")).hasSize(4);
         assertThat(report.at("/rounds/0/result").asText()).isEqualTo("decided");

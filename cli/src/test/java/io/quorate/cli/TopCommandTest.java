@@ -22,7 +22,7 @@ class TopCommandTest {
               {"id": "2", "direction": "outbound", "finalizedHeight": 3, "bytesIn": 1, "bytesOut": 1}]}""";
 
     private static JsonNode parse(String json) throws IOException {
-        return CliJson.MAPPER.readTree(json);
+        return CliJson.mapper().readTree(json);
     }
 
     private static TopCommand.Reading at(long seconds, long height) throws IOException {

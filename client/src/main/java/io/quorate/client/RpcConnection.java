@@ -8,20 +8,12 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
@@ -44,8 +36,8 @@ public final class RpcConnection {
                     .build()))
             .build();
 
-    private final HttpClient http;
     private final List<Node> nodes;
+    private final List<HttpEndpoint> endpoints;
     private final Duration timeout;
     /** Index of the node that calls go to. */
     private final AtomicInteger current = new AtomicInteger();
@@ -91,12 +83,9 @@ public final class RpcConnection {
         }
         this.nodes = List.copyOf(nodes);
         this.timeout = timeout;
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
-        if (nodes.stream().noneMatch(node -> "https".equals(node.url().getScheme()))) {
-            client.sslContext(new NoTls());
-        }
-        this.http = client.build();
+        this.endpoints = nodes.stream()
+                .map(node -> new HttpEndpoint(node.url(), node.token(), MAX_ANSWER_BYTES))
+                .toList();
     }
 
     private static URI uri(String url) {
@@ -139,7 +128,7 @@ public final class RpcConnection {
         while (true) {
             int index = current.get();
             try {
-                return call(nodes.get(index), method, parameters, wait);
+                return call(endpoints.get(index), method, parameters, wait);
             } catch (IOException e) {
                 failures.forEach(e::addSuppressed);
                 boolean repeatable = REPEATABLE.matcher(method).matches() || isUnsent(e);
@@ -158,46 +147,21 @@ public final class RpcConnection {
         return e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
     }
 
-    private JsonNode call(Node node, String method, ObjectNode parameters, Duration wait)
+    private JsonNode call(HttpEndpoint node, String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
         ObjectNode call = MAPPER.createObjectNode()
                 .put("jsonrpc", "2.0")
                 .put("id", 1)
                 .put("method", method)
                 .set("params", parameters);
-        HttpRequest.Builder request = HttpRequest.newBuilder(node.url())
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofByteArray(MAPPER.writeValueAsBytes(call)));
-        node.token().ifPresent(bearer -> request.header("Authorization", "Bearer " + bearer));
-        HttpResponse<byte[]> response = send(request.build(), timeout.plus(wait));
-        JsonNode answer = parse(response.statusCode(), response.body());
+        HttpEndpoint.Answer response = node.post(MAPPER.writeValueAsBytes(call), timeout.plus(wait));
+        JsonNode answer = parse(response.status(), response.body());
         JsonNode error = answer.path("error");
         if (error.isObject()) {
             throw new RpcErrorException(
                     error.path("code").asInt(), error.path("message").asText("an unknown error"), error.path("data"));
         }
         return answer.path("result");
-    }
-
-    /**
-     * Sends a request with a timeout for the whole answer. The timeout of {@link HttpRequest} covers only the headers,
-     * so a node could block the caller with an endless body.
-     */
-    private HttpResponse<byte[]> send(HttpRequest request, Duration limit) throws IOException, InterruptedException {
-        CompletableFuture<HttpResponse<byte[]>> answer =
-                http.sendAsync(request, head -> new BoundedBody(MAX_ANSWER_BYTES));
-        try {
-            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no complete answer in time");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failure) {
-                throw failure;
-            }
-            throw new IOException("the request failed", e);
-        } finally {
-            answer.cancel(true);
-        }
     }
 
     private static JsonNode parse(int status, byte[] body) throws IOException {

@@ -1,0 +1,171 @@
+package io.quorate.client;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.protocol.DefaultHttpProcessor;
+import org.apache.hc.core5.http.protocol.HttpCoreContext;
+import org.apache.hc.core5.http.protocol.HttpProcessor;
+import org.apache.hc.core5.http.protocol.RequestContent;
+import org.apache.hc.core5.http.protocol.RequestTargetHost;
+
+/**
+ * Posts JSON to one HTTP or HTTPS URL, and keeps some connections open for later requests. A request is never sent
+ * twice. Thread-safe.
+ *
+ * <p>Apache HttpCore speaks the protocol, because the platform's HTTP client takes a third of a short command's time to
+ * start.
+ */
+final class HttpEndpoint {
+    private static final int CONNECT_MILLIS = 5_000;
+
+    /** A connection that finds no place among the idle ones is closed. */
+    private static final int MAX_IDLE = 16;
+
+    private static final Http1Config LIMITS =
+            Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(8_192).build();
+    private static final HttpProcessor HEADERS =
+            new DefaultHttpProcessor(new RequestContent(), new RequestTargetHost());
+    private static final HttpRequestExecutor HTTP = new HttpRequestExecutor();
+
+    /** A thread that waits for a socket can't be interrupted. So these threads wait, one for each caller. */
+    private static final ExecutorService WAITERS = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "quorate-client");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final URI url;
+    private final Optional<String> token;
+    private final int maxBytes;
+    private final BlockingDeque<Connection> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+
+    @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
+    record Answer(int status, byte[] body) {}
+
+    /** Closing the socket ends every wait of the connection, also one inside TLS. */
+    private record Connection(Socket socket, DefaultBHttpClientConnection http) {}
+
+    private record Exchange(Answer answer, boolean keepAlive) {}
+
+    /**
+     * @param token the token for {@code Authorization: Bearer}
+     * @param maxBytes maximum length of an answer's body
+     */
+    HttpEndpoint(URI url, Optional<String> token, int maxBytes) {
+        this.url = url;
+        this.token = token;
+        this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Sends a request and reads its answer.
+     *
+     * @param limit maximum time for all of it, so that a node can't hold the caller with an endless answer
+     * @throws ConnectException or {@link HttpConnectTimeoutException} if nothing was sent
+     * @throws HttpTimeoutException if the answer is not complete in time
+     */
+    Answer post(byte[] json, Duration limit) throws IOException, InterruptedException {
+        Connection connection = openOrIdle();
+        boolean kept = false;
+        try {
+            Exchange exchange =
+                    WAITERS.submit(() -> exchange(connection, json)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            kept = exchange.keepAlive() && idle.offerFirst(connection);
+            return exchange.answer();
+        } catch (TimeoutException e) {
+            throw new HttpTimeoutException("no complete answer in time");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure
+                    ? failure
+                    : new IOException("the answer is not HTTP", e.getCause());
+        } finally {
+            if (!kept) {
+                connection.socket().close();
+            }
+        }
+    }
+
+    private Connection openOrIdle() throws IOException {
+        for (Connection found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
+            // Waits a millisecond for the end of the stream.
+            if (!found.http().isStale()) {
+                return found;
+            }
+            found.socket().close();
+        }
+        return new Connection(new Socket(), new DefaultBHttpClientConnection(LIMITS));
+    }
+
+    private Exchange exchange(Connection connection, byte[] json) throws IOException, HttpException {
+        if (!connection.socket().isConnected()) {
+            connect(connection);
+        }
+        ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
+        request.setHeader("Content-Type", "application/json");
+        token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
+        request.setEntity(new ByteArrayEntity(json, null));
+        HttpCoreContext context = HttpCoreContext.create();
+        HTTP.preProcess(request, HEADERS, context);
+        // The response is not closed, because that would read it to its end, however long it is.
+        ClassicHttpResponse response = HTTP.execute(request, connection.http(), context);
+        HttpEntity entity = response.getEntity();
+        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
+            throw new IOException("the answer has more than " + maxBytes + " bytes");
+        }
+        return new Exchange(
+                new Answer(response.getCode(), body), HTTP.keepAlive(request, response, connection.http(), context));
+    }
+
+    private void connect(Connection connection) throws IOException {
+        boolean tls = url.getScheme().equals("https");
+        int port = url.getPort() >= 0 ? url.getPort() : tls ? 443 : 80;
+        Socket socket = connection.socket();
+        try {
+            socket.connect(new InetSocketAddress(url.getHost(), port), CONNECT_MILLIS);
+        } catch (SocketTimeoutException e) {
+            throw new HttpConnectTimeoutException("no connection in time");
+        } catch (IOException e) {
+            throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
+        }
+        socket.setTcpNoDelay(true);
+        connection.http().bind(tls ? secured(socket, port) : socket);
+    }
+
+    private Socket secured(Socket plain, int port) throws IOException {
+        SSLSocket socket = (SSLSocket)
+                ((SSLSocketFactory) SSLSocketFactory.getDefault()).createSocket(plain, url.getHost(), port, true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+}

@@ -1,0 +1,128 @@
+package io.quorate.client;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The test plays the server on a plain socket. */
+class HttpEndpointTest {
+    private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
+
+    private final ServerSocket server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+    private final ExecutorService caller = Executors.newSingleThreadExecutor();
+    private final HttpEndpoint endpoint = endpoint("http");
+
+    HttpEndpointTest() throws IOException {
+        server.setSoTimeout(60_000);
+    }
+
+    private HttpEndpoint endpoint(String scheme) {
+        URI url = URI.create(scheme + "://127.0.0.1:" + server.getLocalPort() + "/rpc?a=b%20c");
+        return new HttpEndpoint(url, Optional.of("secret"), 100);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        caller.shutdownNow();
+        server.close();
+    }
+
+    private Future<HttpEndpoint.Answer> post(HttpEndpoint to) {
+        return caller.submit(() -> to.post("{}".getBytes(US_ASCII), Duration.ofMinutes(1)));
+    }
+
+    /** Reads a request, answers it, and returns it. */
+    private static String answer(Socket socket, String response) throws IOException {
+        socket.setSoTimeout(60_000);
+        InputStream in = socket.getInputStream();
+        StringBuilder request = new StringBuilder();
+        while (request.indexOf("{}") < 0) {
+            int next = in.read();
+            assertThat(next).isNotNegative();
+            request.append((char) next);
+        }
+        socket.getOutputStream().write(response.getBytes(US_ASCII));
+        return request.toString();
+    }
+
+    @Test
+    void aConnectionIsUsedAgainUntilTheServerClosesIt() throws Exception {
+        Future<HttpEndpoint.Answer> first = post(endpoint);
+        try (Socket socket = server.accept()) {
+            assertThat(answer(socket, OK))
+                    .startsWith("POST /rpc?a=b%20c HTTP/1.1\r\n")
+                    .contains("Host: 127.0.0.1:" + server.getLocalPort(), "Authorization: Bearer secret");
+            assertThat(first.get().body()).asString(US_ASCII).isEqualTo("ok");
+
+            Future<HttpEndpoint.Answer> second = post(endpoint);
+            answer(socket, "HTTP/1.1 401 No\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nno\r\n0\r\n\r\n");
+            assertThat(second.get().status()).isEqualTo(401);
+        }
+        Future<HttpEndpoint.Answer> third = post(endpoint);
+        try (Socket socket = server.accept()) {
+            answer(socket, OK);
+            assertThat(third.get().status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aRequestWithoutAnAnswerIsNeitherRepeatedNorCalledUnsent() throws Exception {
+        Future<HttpEndpoint.Answer> call = post(endpoint);
+        try (Socket socket = server.accept()) {
+            answer(socket, "");
+        }
+        assertThatThrownBy(call::get).cause().isInstanceOf(IOException.class).isNotInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void anInterruptEndsTheCallAndItsConnection() throws Exception {
+        Future<HttpEndpoint.Answer> call = post(endpoint);
+        try (Socket socket = server.accept()) {
+            answer(socket, "");
+            caller.shutdownNow();
+            assertThatThrownBy(call::get).hasCauseInstanceOf(InterruptedException.class);
+            assertThat(socket.getInputStream().read()).isNegative();
+        }
+    }
+
+    @Test
+    void endlessHeadersAreRefused() throws Exception {
+        Future<HttpEndpoint.Answer> call = post(endpoint);
+        try (Socket socket = server.accept()) {
+            answer(socket, "HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(200));
+            assertThatThrownBy(call::get).cause().hasMessageContaining("header count");
+        }
+    }
+
+    @Test
+    void httpsNeverFallsBackToPlainText() throws Exception {
+        Future<HttpEndpoint.Answer> call = post(endpoint("https"));
+        try (Socket socket = server.accept()) {
+            assertThat(socket.getInputStream().read()).as("a TLS handshake").isEqualTo(22);
+            socket.getOutputStream().write(OK.getBytes(US_ASCII));
+            assertThatThrownBy(call::get).hasCauseInstanceOf(SSLException.class);
+        }
+    }
+
+    @Test
+    void aClosedPortMeansThatNothingWasSent() throws IOException {
+        server.close();
+        assertThatThrownBy(post(endpoint)::get).hasCauseInstanceOf(ConnectException.class);
+    }
+}

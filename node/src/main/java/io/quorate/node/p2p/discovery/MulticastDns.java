@@ -27,7 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -129,7 +128,7 @@ public final class MulticastDns implements AutoCloseable {
         }
         Process child = child(addresses).start();
         try {
-            Future<String> lastWords = threads.submit(() -> read(child, addresses));
+            Future<String> lastWords = threads.submit(() -> read(child));
             for (long checks = LIFETIME.dividedBy(ADDRESS_CHECK); checks > 0; checks--) {
                 if (child.waitFor(ADDRESS_CHECK.toMillis(), TimeUnit.MILLISECONDS)) {
                     failed(lastWords.get());
@@ -161,21 +160,20 @@ public final class MulticastDns implements AutoCloseable {
     }
 
     /** Takes the records that the child reports, until it ends. Returns why it ended. */
-    private String read(Process child, List<InetAddress> addresses) throws IOException {
+    private String read(Process child) throws IOException {
         String reason = "its process was ended";
         try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(MulticastDnsMain.RECORD_LINE)) {
                     take(line.substring(MulticastDnsMain.RECORD_LINE.length()));
-                } else if (line.equals(MulticastDnsMain.WORKS_LINE)) {
+                } else if (line.startsWith(MulticastDnsMain.WORKS_LINE)) {
                     log(
                             Level.INFO,
-                            "--mdns announces this node at "
-                                    + addresses.stream()
-                                            .map(InetAddress::getHostAddress)
-                                            .collect(Collectors.joining(", ")));
+                            "--mdns announces this node at " + line.substring(MulticastDnsMain.WORKS_LINE.length()));
                 } else {
-                    reason = line.contains("OutOfMemoryError") ? "a machine floods the network with names" : line;
+                    reason = line.contains("OutOfMemoryError")
+                            ? "its memory is full, as when a machine floods the network with names"
+                            : line;
                 }
             }
         }

@@ -7,9 +7,9 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import javax.jmdns.JmDNS;
 import javax.jmdns.ServiceInfo;
@@ -21,13 +21,13 @@ import javax.jmdns.ServiceInfo;
  * <pre>
  *   arguments  SERVICE PORT (ADDRESS RECORD)...   the record to announce in the network of each local address
  *   output     "record " RECORD                   each second, for some of the records that it knows
- *              "works"                           when it hears the network, at first or again
+ *              "works " ADDRESSES                whose networks it hears, when they change
  *              any other line                     why it ends
  * </pre>
  */
 final class MulticastDnsMain {
     static final String RECORD_LINE = "record ";
-    static final String WORKS_LINE = "works";
+    static final String WORKS_LINE = "works ";
     static final String RECORD_KEY = "r";
 
     private static final int READ_PAUSE_MS = 5;
@@ -47,14 +47,16 @@ final class MulticastDnsMain {
         new Thread(MulticastDnsMain::awaitNode, "node").start();
         String service = arguments[0];
         int port = Integer.parseInt(arguments[1]);
-        List<JmDNS> networks = new ArrayList<>();
+        Map<String, JmDNS> networks = new LinkedHashMap<>();
         List<String> own = new ArrayList<>();
         String failure = "no network interface takes multicast";
         for (int i = 2; i < arguments.length; i += 2) {
             try {
                 // Without a name, JmDNS would wait for a reverse look-up.
                 byte[] local = InetAddress.getByName(arguments[i]).getAddress();
-                networks.add(announce(InetAddress.getByAddress("quorate", local), service, port, arguments[i + 1]));
+                networks.put(
+                        arguments[i],
+                        announce(InetAddress.getByAddress("quorate", local), service, port, arguments[i + 1]));
                 own.add(arguments[i + 1]);
             } catch (IOException e) {
                 failure = "UDP port 5353: " + e.getMessage();
@@ -76,24 +78,35 @@ final class MulticastDnsMain {
     }
 
     /** Reports records for as long as multicast works. The node takes few, so each round has others first. */
-    private static void report(List<JmDNS> networks, String service, List<String> own) throws InterruptedException {
-        int deafRounds = 1;
+    private static void report(Map<String, JmDNS> networks, String service, List<String> own)
+            throws InterruptedException {
+        int deafRounds = 0;
+        List<String> heardBefore = List.of();
         while (deafRounds < MAX_DEAF_ROUNDS) {
-            List<String> records = new ArrayList<>(networks.stream()
-                    .flatMap(network -> Arrays.stream(network.list(service, 1)))
-                    .map(found -> found.getPropertyString(RECORD_KEY))
-                    .filter(Objects::nonNull)
-                    .filter(record -> record.matches("[A-Za-z0-9+/=]+"))
-                    .toList());
-            if (deafRounds > 0 && !records.isEmpty()) {
-                NODE.println(WORKS_LINE);
+            List<String> records = new ArrayList<>();
+            List<String> heard = new ArrayList<>();
+            networks.forEach((address, network) -> {
+                if (records.addAll(records(network, service))) {
+                    heard.add(address);
+                }
+            });
+            if (!heard.isEmpty() && !heard.equals(heardBefore)) {
+                NODE.println(WORKS_LINE + String.join(", ", heard));
             }
+            heardBefore = heard;
             deafRounds = records.isEmpty() ? deafRounds + 1 : 0;
             records.removeAll(own);
             Collections.shuffle(records);
             records.stream().limit(RECORDS_A_ROUND).forEach(record -> NODE.println(RECORD_LINE + record));
             Thread.sleep(ROUND_MS);
         }
+    }
+
+    private static List<String> records(JmDNS network, String service) {
+        return Arrays.stream(network.list(service, 1))
+                .map(found -> found.getPropertyString(RECORD_KEY))
+                .filter(record -> record != null && record.matches("[A-Za-z0-9+/=]+"))
+                .toList();
     }
 
     private static void awaitNode() {

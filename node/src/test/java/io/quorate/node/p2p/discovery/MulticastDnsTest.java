@@ -77,6 +77,9 @@ class MulticastDnsTest {
                     byte[] seed = new byte[32];
                     random.nextBytes(seed);
                     send(socket, announcement(chain, NodeKey.of(seed)));
+                    byte[] noise = new byte[1 + random.nextInt(500)];
+                    random.nextBytes(noise);
+                    send(socket, noise);
                 }
                 return alice.network().known() == PeerBook.MAX_HEARD_FROM_RANGE;
             });
@@ -116,6 +119,16 @@ class MulticastDnsTest {
         }
 
         alice.awaitThat(() -> !child.isAlive());
+    }
+
+    @Test
+    void theLongestRecordFitsOneStringOfDns() throws IOException {
+        InetAddress longest = InetAddress.getByName("fd12:3456:789a:bcde:f012:3456:789a:bcde");
+        OwnRecord own = new OwnRecord(TestPeer.identity(1), new InetSocketAddress(longest, 65_535), List.of(), false);
+
+        assertThat(MulticastDnsMain.RECORD_KEY + "="
+                        + Base64.getEncoder().encodeToString(own.at(longest).encoded()))
+                .hasSizeLessThanOrEqualTo(255);
     }
 
     private static ProcessHandle awaitChild(TestPeer node, ChainId chain) {
@@ -175,7 +188,14 @@ class MulticastDnsTest {
             for (DNSRecord record : records) {
                 answer.addAnswer(record, 0);
             }
-            byte[] packet = answer.data();
+            send(socket, answer.data());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void send(MulticastSocket socket, byte[] packet) {
+        try {
             socket.send(new DatagramPacket(packet, packet.length, GROUP));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -129,8 +129,8 @@ final class Servers implements AutoCloseable {
     private static MetricsServer metrics(NodeConfig.Metrics config, Node node) {
         try {
             return config.fixed()
-                    ? MetricsServer.start(config.listen(), node::scrape)
-                    : MetricsServer.startFrom(config.listen(), node::scrape);
+                    ? MetricsServer.start(config.listen(), node::scrape, node::shedding)
+                    : MetricsServer.startFrom(config.listen(), node::scrape, node::shedding);
         } catch (IOException e) {
             throw cannotListen("metrics port " + config.listen().getPort(), "--prometheus-port", e);
         }

@@ -59,9 +59,7 @@ public final class HttpServer implements AutoCloseable {
     private final ByteBudget budget;
     private final HttpLimits limits;
     private final HttpService service;
-    /** It does not yield to consensus: a probe must get through when blocks are late. */
-    private final WorkBudget reading = new WorkBudget(Clocks.system());
-
+    private final WorkBudget reading;
     private final int readPrice;
     private volatile boolean isDraining;
 
@@ -73,6 +71,7 @@ public final class HttpServer implements AutoCloseable {
         this.budget = budget;
         this.service = service;
         this.readPrice = service.readPrice();
+        this.reading = new WorkBudget(Clocks.system(), service.shedding());
     }
 
     /** A running server and the address it listens on. */
@@ -122,7 +121,8 @@ public final class HttpServer implements AutoCloseable {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
-                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT))
+                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT)
+                        .after(new AcceptGate(server.reading, server.readPrice)))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte

@@ -2,6 +2,7 @@ package io.quorate.node.http;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 
 /** Answers the requests of an {@link HttpServer}. All methods are called on I/O threads and must not block. */
 public interface HttpService {
@@ -18,4 +19,7 @@ public interface HttpService {
 
     /** Other machines together get half a core, divided by this, for reading their requests and writing the answers. */
     int readPrice();
+
+    /** The number by which that share is divided now: above 1 while the node sheds load. */
+    IntSupplier shedding();
 }

@@ -21,6 +21,9 @@ public final class LateBlocks implements Observer {
     /** Enough for the next leader to succeed after one that is down. */
     private static final long PATIENCE_NANOS = Duration.ofMillis(750).toNanos();
 
+    /** A node that starts must find its peers first. */
+    private static final long START_NANOS = Duration.ofSeconds(5).toNanos();
+
     private final long intervalNanos;
     private final LongSupplier nanos;
     private volatile long dueAt;
@@ -34,7 +37,7 @@ public final class LateBlocks implements Observer {
     public LateBlocks(Duration blockInterval, LongSupplier nanos) {
         this.intervalNanos = blockInterval.toNanos();
         this.nanos = nanos;
-        this.dueAt = nanos.getAsLong() + intervalNanos;
+        this.dueAt = nanos.getAsLong() + intervalNanos + START_NANOS;
     }
 
     /** Whether the next block has been due for a while. */

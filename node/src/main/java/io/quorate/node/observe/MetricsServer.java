@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Serves {@code GET /metrics} on its own port. Scrapes run on a separate thread, not on the I/O thread. Thread-safe. */
@@ -40,10 +41,12 @@ public final class MetricsServer implements AutoCloseable {
     /**
      * Starts a server at exactly this address.
      *
+     * @param shedding the number by which the share of other machines is divided now
      * @throws PortTakenException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
-    public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape) throws IOException {
+    public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, IntSupplier shedding)
+            throws IOException {
         ThreadPoolExecutor scraper =
                 new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = new Thread(task, "metrics-scrape");
@@ -58,8 +61,10 @@ public final class MetricsServer implements AutoCloseable {
                             1,
                             bind,
                             LIMITS,
-                            new Service(new SharedReading<>(
-                                    scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)))),
+                            new Service(
+                                    new SharedReading<>(
+                                            scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)),
+                                    shedding)),
                     scraper);
         } catch (IOException e) {
             scraper.shutdownNow();
@@ -74,10 +79,11 @@ public final class MetricsServer implements AutoCloseable {
      * @throws PortTakenException if none of the next {@value #PORTS_TRIED} is free
      * @throws IOException if it cannot listen there for another reason
      */
-    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape) throws IOException {
+    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, IntSupplier shedding)
+            throws IOException {
         for (int port = first.getPort(); ; port++) {
             try {
-                return start(new InetSocketAddress(first.getAddress(), port), scrape);
+                return start(new InetSocketAddress(first.getAddress(), port), scrape, shedding);
             } catch (PortTakenException e) {
                 if (port == 65_535 || port >= first.getPort() + PORTS_TRIED) {
                     throw e;
@@ -96,7 +102,7 @@ public final class MetricsServer implements AutoCloseable {
         scraper.shutdownNow();
     }
 
-    private record Service(SharedReading<byte[]> metrics) implements HttpService {
+    private record Service(SharedReading<byte[]> metrics, IntSupplier shedding) implements HttpService {
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
             if (!head.path().equals(PATH)) {

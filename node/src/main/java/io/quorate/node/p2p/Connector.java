@@ -51,6 +51,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +89,7 @@ final class Connector implements AutoCloseable {
     /** Slots for connections from validators' addresses, so that strangers cannot take them. */
     private final HandshakeSlots validatorSlots;
 
-    private final StrangerTime strangerTime = new StrangerTime(System::nanoTime, ChannelHandlerContext::executor);
+    private final StrangerTime strangerTime;
     private final PeerBook book;
     private final Random random;
     private final Dialer dialer;
@@ -112,6 +113,7 @@ final class Connector implements AutoCloseable {
             Random random,
             Environment.Penalties penalties)
             throws IOException {
+        this.strangerTime = new StrangerTime(System::nanoTime, listener::shedding, ChannelHandlerContext::executor);
         this.book = book;
         this.random = random;
         this.tls = Tls.of(NodeCertificate.of(identity.nodeKey()));
@@ -120,7 +122,7 @@ final class Connector implements AutoCloseable {
         this.group = Transport.BEST.eventLoops(config.limits().eventLoops(), "p2p");
         this.names = Executors.newCachedThreadPool(new DefaultThreadFactory("p2p-names", true));
         try {
-            this.server = listen(config.listen());
+            this.server = listen(config.listen(), listener::shedding);
         } catch (IOException e) {
             stopThreads();
             throw e;
@@ -232,15 +234,16 @@ final class Connector implements AutoCloseable {
         return strangerSlots.taken() + validatorSlots.taken();
     }
 
-    private Channel listen(InetSocketAddress address) throws IOException {
-        AcceptLimit withoutSlot = new AcceptLimit(
-                WITHOUT_SLOT,
-                child -> child.remoteAddress() instanceof InetSocketAddress remote
-                        && book.isOfValidator(remote.getAddress()));
+    private boolean isOfValidator(Channel child) {
+        return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress());
+    }
+
+    private Channel listen(InetSocketAddress address, IntSupplier shedding) throws IOException {
+        AcceptLimit withoutSlot = new AcceptLimit(WITHOUT_SLOT, this::isOfValidator);
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())
-                .handler(withoutSlot)
+                .handler(withoutSlot.after(new AcceptPace(shedding, this::isOfValidator, System::nanoTime)))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)

@@ -57,6 +57,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
         /** A peer was banned for a time because of this fault. */
         void banned(PeerId peer, PeerFault peerFault, String reason, Duration time);
+
+        /** The number by which the time of strangers is divided now: above 1 while the node sheds load. */
+        default int shedding() {
+            return 1;
+        }
     }
 
     private final Identity identity;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -27,6 +28,9 @@ final class StrangerTime {
 
     private static final long MAX_DEBT_NANOS = 20 * LIMIT_NANOS;
 
+    /** The handshakes of validators need this time too, so it shrinks less than other shares. */
+    private static final int MAX_SHEDDING = 4;
+
     /** One read is held, as a rule. But when a connection ends, epoll reads all that the kernel has of it. */
     static final int MAX_HELD_READS = 8;
 
@@ -37,12 +41,17 @@ final class StrangerTime {
     private static final int HANDSHAKE_READS = 16;
 
     private final LongSupplier nanoTime;
+    private final IntSupplier shedding;
     private final Function<ChannelHandlerContext, Object> thread;
     private final Map<Object, Budget> budgets = new ConcurrentHashMap<>();
 
-    /** @param thread tells the event loop of a connection */
-    StrangerTime(LongSupplier nanoTime, Function<ChannelHandlerContext, Object> thread) {
+    /**
+     * @param shedding the number by which the time of strangers is divided now
+     * @param thread tells the event loop of a connection
+     */
+    StrangerTime(LongSupplier nanoTime, IntSupplier shedding, Function<ChannelHandlerContext, Object> thread) {
         this.nanoTime = nanoTime;
+        this.shedding = shedding;
         this.thread = thread;
     }
 
@@ -131,7 +140,7 @@ final class StrangerTime {
                     return;
                 }
                 context.fireChannelRead(held.remove());
-                budget.spent += nanoTime.getAsLong() - begin;
+                budget.spent += (nanoTime.getAsLong() - begin) * Math.min(MAX_SHEDDING, shedding.getAsInt());
             }
         }
 

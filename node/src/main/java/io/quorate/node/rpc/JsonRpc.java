@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -33,15 +34,17 @@ public final class JsonRpc {
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
     private final LongSupplier cpuNanos;
+    private final IntSupplier shedding;
 
     /**
      * Creates a dispatcher for these methods.
      *
      * @param maxBatch maximum number of calls in one body
      * @param cpuNanos processor time used by the calling thread, in nanoseconds
+     * @param shedding the number by which the time for a batch of another machine is divided now
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(Collection<RpcMethod> methods, int maxBatch, LongSupplier cpuNanos) {
+    public JsonRpc(Collection<RpcMethod> methods, int maxBatch, LongSupplier cpuNanos, IntSupplier shedding) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
@@ -49,6 +52,7 @@ public final class JsonRpc {
         }
         this.maxBatch = maxBatch;
         this.cpuNanos = cpuNanos;
+        this.shedding = shedding;
     }
 
     /**
@@ -77,7 +81,7 @@ public final class JsonRpc {
             return () -> false;
         }
         long begin = cpuNanos.getAsLong();
-        return () -> cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS;
+        return () -> cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS / shedding.getAsInt();
     }
 
     private static RpcError notDone(String reason) {

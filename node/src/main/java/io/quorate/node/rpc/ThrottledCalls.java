@@ -31,17 +31,17 @@ public final class ThrottledCalls {
      * @param refuse runs instead of the call if the queue is full, too many calls are delayed, or the delay would be long
      */
     public void run(Origin from, Runnable call, Runnable refuse) {
-        run(Duration.ZERO, from, call, refuse);
+        run(budget.nanos() + MAX_DELAY.toNanos(), from, call, refuse);
     }
 
-    private void run(Duration waited, Origin from, Runnable call, Runnable refuse) {
+    private void run(long deadline, Origin from, Runnable call, Runnable refuse) {
         // Checked by the worker, not when queued: earlier calls of the client may have used up its budget meanwhile.
         workers.run(
                 from,
                 () -> {
                     long wait = budget.waitNanos(from);
                     if (wait > 0) {
-                        retry(waited, Duration.ofNanos(wait), from, call, refuse);
+                        retry(deadline, Duration.ofNanos(wait), from, call, refuse);
                         return;
                     }
                     budget.run(from, 1, call);
@@ -49,16 +49,16 @@ public final class ThrottledCalls {
                 refuse);
     }
 
-    private void retry(Duration waited, Duration wait, Origin from, Runnable call, Runnable refuse) {
+    private void retry(long deadline, Duration wait, Origin from, Runnable call, Runnable refuse) {
         Semaphore places = from.equals(Origin.LOOPBACK) ? localPlaces : remotePlaces;
-        if (waited.plus(wait).compareTo(MAX_DELAY) > 0 || !places.tryAcquire()) {
+        if (deadline - budget.nanos() < wait.toNanos() || !places.tryAcquire()) {
             refuse.run();
             return;
         }
         try {
             var unused = workers.after(wait, () -> {
                 places.release();
-                run(waited.plus(wait), from, call, refuse);
+                run(deadline, from, call, refuse);
             });
         } catch (RejectedExecutionException e) {
             refuse.run(); // the server is closing

@@ -196,8 +196,8 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public boolean blocksAreLate() {
-        return parts.lateBlocks.isLate() && consensus().self().isPresent();
+    public int shedding() {
+        return parts.shedding.factor();
     }
 
     @Override

@@ -133,9 +133,9 @@ public interface NodeService {
     /** Whether new blocks become final, as far as this node sees. */
     Progress progress();
 
-    /** Whether this node is a validator whose next final block is late. Costs next to nothing. */
-    default boolean blocksAreLate() {
-        return false;
+    /** The number by which the shares of other machines are divided now: above 1 while the node sheds load. Cheap. */
+    default int shedding() {
+        return 1;
     }
 
     /** The names of validators. */

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.node.observe.LoadShedding;
 import io.quorate.node.observe.NodeMetrics;
 import io.quorate.node.observe.PeerLog;
 import io.quorate.node.p2p.FailedConnection;
@@ -16,6 +17,7 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * Passes the network's events on to the parts of the node: messages to the verifiers, within each peer's rate. Runs on
@@ -29,6 +31,8 @@ record PeerEvents(
         PeerHeights heights,
         UnreachableBootnodes unreachableBootnodes,
         SnapshotServer snapshots,
+        LoadShedding loadShedding,
+        Predicate<PeerId> isStranger,
         PeerLog log,
         NodeMetrics metrics)
         implements PeerNetwork.Listener {
@@ -64,7 +68,7 @@ record PeerEvents(
 
     @Override
     public void received(PeerId peer, Message message, int bytes) {
-        if (!rateLimiter.take(peer, message)) {
+        if (!rateLimiter.take(peer, message) || isShed(peer, message)) {
             return;
         }
         if (message instanceof Message.SnapshotMessage request) {
@@ -73,6 +77,19 @@ record PeerEvents(
             heights.received(peer, message);
             verifierPool.receive(peer, message);
         }
+    }
+
+    /** Stored data is read on threads that serve validators too, so the time of those threads can't be limited. */
+    private boolean isShed(PeerId peer, Message message) {
+        boolean asksForStoredData = message instanceof Message.RangeRequest
+                || message instanceof Message.BlockRequest
+                || message instanceof Message.SnapshotMessage;
+        return asksForStoredData && isStranger.test(peer) && !loadShedding.admitsRequest();
+    }
+
+    @Override
+    public int shedding() {
+        return loadShedding.factor();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.LateBlocks;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.Levels;
+import io.quorate.node.observe.LoadShedding;
 import io.quorate.node.observe.LogObserver;
 import io.quorate.node.observe.NotarizingActivity;
 import io.quorate.node.observe.Observers;
@@ -85,6 +86,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +113,7 @@ final class Wiring {
     final FinalityWaiters finalityWaiters;
     final Maintenance maintenance;
     final Instrumentation instruments;
-    final LateBlocks lateBlocks;
+    final LoadShedding shedding;
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
@@ -149,12 +151,7 @@ final class Wiring {
         config.voting().haltHeight().ifPresent(this::checkAhead);
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
-        this.events = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "events");
-            thread.setDaemon(true);
-            return thread;
-        });
-        resources.add(events::shutdownNow);
+        this.events = timerThread("events", resources);
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
         this.votingActivity = new VotingActivity(names::set, genesis.blockInterval(), System::nanoTime);
@@ -179,6 +176,9 @@ final class Wiring {
                 genesis.blockInterval().multipliedBy(config.storage().kept().orElse(0));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         CertifiedSubjects certified = new CertifiedSubjects(published::sets);
+        BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
+        LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime);
+        this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(verifier, keys.validator()::holds, certified),
                 inbox,
@@ -187,10 +187,10 @@ final class Wiring {
                 transaction -> diskReserve.isReached()
                         || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
                         || store.locate(transaction.id()).isPresent(),
-                () -> published.snapshot().self().isPresent(),
+                isValidator,
+                shedding::factor,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 System::nanoTime));
-        this.lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime);
         this.stallDetector = new StallDetector(
                 names,
                 genesis.blockInterval(),
@@ -288,12 +288,27 @@ final class Wiring {
                         heights,
                         unreachableBootnodes,
                         snapshots,
+                        shedding,
+                        peer -> network.stranger(peer).isPresent(),
                         peerLog,
                         instruments.metrics()),
                 config);
         replicaThread.start();
         var unused = events.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        long pause = LoadShedding.INTERVAL.toMillis();
+        var unusedToo = timerThread("load", resources)
+                .scheduleWithFixedDelay(shedding::sample, pause, pause, TimeUnit.MILLISECONDS);
+    }
+
+    private static ScheduledExecutorService timerThread(String name, Resources resources) {
+        ScheduledExecutorService timers = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        });
+        resources.add(timers::shutdownNow);
+        return timers;
     }
 
     /** Opens the store. With {@code --sync snapshot}, a snapshot first replaces one that has no block after genesis. */

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -47,5 +48,15 @@ public final class AcceptLimit extends ChannelInboundHandlerAdapter {
     public void release(Channel child) {
         known.remove(child);
         others.remove(child);
+    }
+
+    /** The handler of listening channels that first asks a sharable gate, and then this limit. */
+    public ChannelHandler after(ChannelHandler gate) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel listener) {
+                listener.pipeline().addLast(gate, AcceptLimit.this);
+            }
+        };
     }
 }

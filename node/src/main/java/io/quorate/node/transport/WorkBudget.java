@@ -2,14 +2,14 @@ package io.quorate.node.transport;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * Limits the processor time that each client may use (operations.md, HTTP). Used time becomes a debt, which shrinks as time
  * passes. A client whose debt exceeds the burst has to wait. Programs on this machine together get one core. All other machines
  * together get half a core, divided equally among those in debt, so that light users wait only while many heavy ones use it up.
  *
- * <p>While blocks are late, consensus may need the cores: then other machines get a fortieth of one. Thread-safe.
+ * <p>While the node sheds load, other machines get less. Thread-safe.
  */
 public final class WorkBudget {
     /** The debt up to which a client need not wait. */
@@ -27,13 +27,6 @@ public final class WorkBudget {
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
     private static final int MAX_SLOWDOWN = 8;
 
-    private static final int PRICE_WHILE_LATE = 40;
-
-    /** Half a second of work: enough to ask a halted validator what is wrong, though its code is not compiled yet. */
-    private static final long BURST_WHILE_LATE_NANOS = 20 * BURST_NANOS;
-
-    private static final long MAX_DEBT_WHILE_LATE_NANOS = 60 * BURST_NANOS;
-
     private static final int REMOTE_PRICE = 2;
     private static final long CLEANUP_NANOS = 100_000_000;
 
@@ -43,7 +36,7 @@ public final class WorkBudget {
     private static final Origin OTHERS = Origin.named("others");
 
     private final Clocks clocks;
-    private final BooleanSupplier blocksAreLate;
+    private final IntSupplier shedding;
     /** The time at which the debt of each client is paid off. Clients without debt are absent. */
     private final Map<Origin, Long> paidOffAt = new HashMap<>();
 
@@ -53,39 +46,46 @@ public final class WorkBudget {
     /** The time at which the debt of all other machines together is paid off. */
     private long remotePaidOffAt;
 
-    /** The same for their work while blocks are late. That debt counts only as long as they are. */
-    private long latePaidOffAt;
-
     private long cleanedAt;
 
-    /** Creates a budget that does not depend on consensus. */
+    /** Creates a budget that never shrinks. */
     public WorkBudget(Clocks clocks) {
-        this(clocks, () -> false);
+        this(clocks, () -> 1);
     }
 
-    /** Creates a budget in which no client has a debt. */
-    public WorkBudget(Clocks clocks, BooleanSupplier blocksAreLate) {
-        this.blocksAreLate = blocksAreLate;
+    /**
+     * Creates a budget in which no client has a debt.
+     *
+     * @param shedding the number by which the share of other machines is divided now
+     */
+    public WorkBudget(Clocks clocks, IntSupplier shedding) {
+        this.shedding = shedding;
         this.clocks = clocks;
         this.cleanedAt = clocks.nanos().getAsLong();
         this.remotePaidOffAt = cleanedAt;
-        this.latePaidOffAt = cleanedAt;
+    }
+
+    /** The time of the monotonic clock by which debts shrink. */
+    public long nanos() {
+        return clocks.nanos().getAsLong();
     }
 
     /** How long a client has to wait for its next call, in nanoseconds; 0 if it does not have to. */
     public synchronized long waitNanos(Origin from) {
         long now = clocks.nanos().getAsLong();
-        long own = paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
         long common = from.equals(Origin.LOOPBACK) ? 0 : remotePaidOffAt - now - COMMON_BURST_NANOS;
-        // The wait for consensus is short, as it ends with the next final block.
-        return Math.max(yieldsToConsensus(from, now) ? BURST_NANOS / 2 : 0, Math.max(own, common));
+        return Math.max(0, Math.max(ownWait(from, now), common));
     }
 
-    /** Whether a client has to wait because blocks are late. */
-    private boolean yieldsToConsensus(Origin from, long now) {
-        return latePaidOffAt - now > BURST_WHILE_LATE_NANOS
-                && !from.equals(Origin.LOOPBACK)
-                && blocksAreLate.getAsBoolean();
+    /** Whether the node sheds load, and this client has used up its own share. */
+    public synchronized boolean isShed(Origin from) {
+        return !from.equals(Origin.LOOPBACK)
+                && shedding.getAsInt() > 1
+                && ownWait(from, clocks.nanos().getAsLong()) > 0;
+    }
+
+    private long ownWait(Origin from, long now) {
+        return paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
     }
 
     /**
@@ -108,6 +108,17 @@ public final class WorkBudget {
 
     /** Charges a client for this much work, in nanoseconds. */
     public synchronized void charge(Origin from, long work) {
+        chargeAlone(from, work);
+        if (!from.equals(Origin.LOOPBACK)) {
+            long now = clocks.nanos().getAsLong();
+            // One long task must not delay the others: its client pays for it.
+            long debt = REMOTE_PRICE * Math.min(shedding.getAsInt() * work, BURST_NANOS);
+            remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + debt;
+        }
+    }
+
+    /** Charges a client, but not all other machines together. This is for work that no wait holds back. */
+    public synchronized void chargeAlone(Origin from, long work) {
         long now = clocks.nanos().getAsLong();
         if (now - cleanedAt >= CLEANUP_NANOS) {
             cleanedAt = now;
@@ -119,15 +130,7 @@ public final class WorkBudget {
         if (paidOffAt.putIfAbsent(account, now) == null) {
             networks.merge(account.network(), 1, Integer::sum);
         }
-        long price = account.equals(Origin.LOOPBACK) ? 1 : remotePrice(account.network());
-        if (!account.equals(Origin.LOOPBACK)) {
-            // One long task must not delay the others: its client pays for it.
-            remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + REMOTE_PRICE * Math.min(work, BURST_NANOS);
-            if (blocksAreLate.getAsBoolean()) {
-                long debt = Math.max(0, latePaidOffAt - now) + PRICE_WHILE_LATE * work;
-                latePaidOffAt = now + Math.min(debt, MAX_DEBT_WHILE_LATE_NANOS);
-            }
-        }
+        long price = account.equals(Origin.LOOPBACK) ? 1 : shedding.getAsInt() * remotePrice(account.network());
         long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + price * work;
         paidOffAt.put(account, now + Math.min(debt, MAX_DEBT_NANOS));
     }

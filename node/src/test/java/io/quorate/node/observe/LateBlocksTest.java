@@ -41,7 +41,16 @@ class LateBlocksTest {
     /** On a slow machine the timers grow, and no view is given up for a long time. */
     @Test
     void blocksAreLateAWhileAfterTheIntervalThoughNoViewHasFailed() {
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
         nanos += Duration.ofSeconds(10).toNanos();
+
+        assertThat(isLateAfterHalfASecond()).isFalse();
+        assertThat(isLateAfterHalfASecond()).isTrue();
+    }
+
+    @Test
+    void aNodeThatStartsHasFiveSecondsMore() {
+        nanos += Duration.ofSeconds(15).toNanos();
 
         assertThat(isLateAfterHalfASecond()).isFalse();
         assertThat(isLateAfterHalfASecond()).isTrue();

@@ -30,7 +30,7 @@ class MetricsServerTest {
 
     @Test
     void theScrapeIsServedAsPrometheusText() throws Exception {
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n")) {
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", () -> 1)) {
             HttpResponse<String> response = get(server, "/metrics");
             assertThat(response.statusCode()).isEqualTo(200);
             assertThat(response.headers().firstValue("content-type").orElseThrow())
@@ -43,7 +43,7 @@ class MetricsServerTest {
     /** operations.md, Metrics: protection against DNS rebinding. */
     @Test
     void onTheLoopbackOtherHostNamesAreRefused() throws Exception {
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n")) {
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "a_total 1.0\n", () -> 1)) {
             assertThat(statusLine(server, "localhost:9615")).isEqualTo("HTTP/1.1 200 OK");
             assertThat(statusLine(server, "evil.example")).isEqualTo("HTTP/1.1 403 Forbidden");
         }
@@ -55,7 +55,7 @@ class MetricsServerTest {
         int length = 16 << 20;
         ByteBufAllocatorMetric pool = ((ByteBufAllocatorMetricProvider) ByteBufAllocator.DEFAULT).metric();
         long before = pool.usedDirectMemory();
-        try (MetricsServer server = MetricsServer.start(ANY, () -> "#".repeat(length));
+        try (MetricsServer server = MetricsServer.start(ANY, () -> "#".repeat(length), () -> 1);
                 Socket socket = new Socket()) {
             socket.setReceiveBufferSize(4_096);
             socket.setSoTimeout(30_000);
@@ -87,11 +87,11 @@ class MetricsServerTest {
 
     @Test
     void aTakenPortIsAnErrorUnlessTheNextFreeOneIsAskedFor() throws Exception {
-        try (MetricsServer first = MetricsServer.start(ANY, () -> "")) {
-            assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> ""))
+        try (MetricsServer first = MetricsServer.start(ANY, () -> "", () -> 1)) {
+            assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> "", () -> 1))
                     .isInstanceOf(PortTakenException.class)
                     .hasMessageContaining("" + first.address().getPort());
-            try (MetricsServer second = MetricsServer.startFrom(first.address(), () -> "")) {
+            try (MetricsServer second = MetricsServer.startFrom(first.address(), () -> "", () -> 1)) {
                 assertThat(second.address().getPort())
                         .isGreaterThan(first.address().getPort());
             }
@@ -102,7 +102,7 @@ class MetricsServerTest {
     @Test
     void otherListenErrorsAreNotReportedAsATakenPort() {
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 9615);
-        assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> ""))
+        assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> "", () -> 1))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(PortTakenException.class)
                 .hasMessageStartingWith("cannot listen on 192.0.2.1 port 9615 (");

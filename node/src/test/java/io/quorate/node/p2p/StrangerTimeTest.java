@@ -39,7 +39,7 @@ class StrangerTimeTest {
         }
     }
 
-    private final StrangerTime time = new StrangerTime(now::get, context -> "the only event loop");
+    private final StrangerTime time = new StrangerTime(now::get, () -> 1, context -> "the only event loop");
 
     private EmbeddedChannel channel() {
         EmbeddedChannel channel =
@@ -136,7 +136,7 @@ class StrangerTimeTest {
             Channel channel = new Bootstrap()
                     .group(group)
                     .channel(Transport.BEST.connecting())
-                    .handler(new StrangerTime(() -> 0, context -> "one").new Brake(context -> true))
+                    .handler(new StrangerTime(() -> 0, () -> 1, context -> "one").new Brake(context -> true))
                     .connect(server.getLocalSocketAddress())
                     .sync()
                     .channel();

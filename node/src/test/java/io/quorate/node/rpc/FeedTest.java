@@ -92,7 +92,7 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
             Peer lags = new Peer(() -> {});
             AtomicInteger before = new AtomicInteger();
             CountDownLatch notified = new CountDownLatch(1);
@@ -126,7 +126,7 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
             Peer peer = new Peer(all::countDown);
             peer.unblocked.countDown();
             Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Optional.empty(), 1 << 20);
@@ -157,7 +157,7 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
             CountDownLatch notified = new CountDownLatch(1);
             Peer peer = new Peer(notified::countDown);
             peer.unblocked.countDown();
@@ -182,7 +182,7 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(10).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
             Peer indebted = new Peer(() -> {});
             indebted.unblocked.countDown();
             subscribe(rpc, feed.connect(indebted, eve, Optional.empty(), 1 << 20), 1);

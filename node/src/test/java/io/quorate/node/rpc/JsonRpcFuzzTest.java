@@ -94,7 +94,7 @@ class JsonRpcFuzzTest {
     void everyMutatedBodyGetsAJsonRpcResponse() {
         FakeNode node = new FakeNode();
         Workers workers = new Workers(1, 1);
-        JsonRpc rpc = new JsonRpc(MethodsFixture.of(node, directory, workers), 100, () -> 0);
+        JsonRpc rpc = new JsonRpc(MethodsFixture.of(node, directory, workers), 100, () -> 0, () -> 1);
         node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {

@@ -302,7 +302,7 @@ class RpcMethodsTest {
     @Test
     void onlyTrustedCallersMayRunUnsafeMethods() {
         Workers workers = new Workers(1, 1);
-        JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0);
+        JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",

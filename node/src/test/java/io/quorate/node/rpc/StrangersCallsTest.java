@@ -37,7 +37,7 @@ class StrangersCallsTest {
             Transaction done = transaction(rpc, 0);
             assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
                     .isTrue();
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
             Caller caller = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0));
@@ -56,7 +56,7 @@ class StrangersCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 1)) {
             Transaction pending = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
 
@@ -114,7 +114,7 @@ class StrangersCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2)) {
             Transaction awaited = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.run(Origin.LOOPBACK, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(

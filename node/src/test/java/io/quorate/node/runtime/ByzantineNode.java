@@ -203,6 +203,7 @@ public final class ByzantineNode implements Network {
                 peer -> Optional.empty(),
                 transaction -> false,
                 () -> true,
+                () -> 1,
                 1,
                 System::nanoTime);
         Replica replica = new Replica(

@@ -14,9 +14,9 @@ class WorkBudgetTest {
 
     private long nanos = -5;
     private long cpuNanos;
-    private boolean blocksAreLate;
+    private int shedding = 1;
     private final WorkBudget budget =
-            new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos), () -> blocksAreLate);
+            new WorkBudget(new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos), () -> shedding);
 
     private void work(Origin from, long time) {
         budget.run(from, 1, () -> cpuNanos += time);
@@ -98,22 +98,23 @@ class WorkBudgetTest {
     }
 
     @Test
-    void whileBlocksAreLateOtherMachinesGetAFortiethOfACore() {
-        blocksAreLate = true;
+    void whileTheNodeShedsLoadOnlyOtherMachinesGetLess() {
+        shedding = 20;
 
-        assertThat(timePerMinute(40, HEAVY)).isBetween(1_900 * MILLISECOND, 2_100 * MILLISECOND);
+        assertThat(timePerMinute(40, HEAVY)).isBetween(1_000 * MILLISECOND, 1_600 * MILLISECOND);
         assertThat(timePerMinute(1, Origin.LOOPBACK)).isEqualTo(60 * SECOND);
     }
 
     @Test
-    void theNextFinalBlockEndsTheWaitForConsensus() {
-        blocksAreLate = true;
-        work(HEAVY, 400 * MILLISECOND);
-        assertThat(budget.waitNanos(LIGHT)).as("a first half second is free").isZero();
-        work(Origin.named("another"), 200 * MILLISECOND);
-        assertThat(budget.waitNanos(LIGHT)).isPositive();
+    void onlyHeavyClientsOfOtherMachinesAreShedAndOnlyWhileTheNodeShedsLoad() {
+        work(HEAVY, 10 * SECOND);
+        work(Origin.LOOPBACK, 10 * SECOND);
+        work(LIGHT, MILLISECOND);
+        assertThat(budget.isShed(HEAVY)).isFalse();
 
-        blocksAreLate = false;
-        assertThat(budget.waitNanos(HEAVY)).isZero();
+        shedding = 2;
+        assertThat(budget.isShed(HEAVY)).isTrue();
+        assertThat(budget.isShed(LIGHT)).isFalse();
+        assertThat(budget.isShed(Origin.LOOPBACK)).isFalse();
     }
 }

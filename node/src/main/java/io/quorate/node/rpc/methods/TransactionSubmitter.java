@@ -52,7 +52,7 @@ final class TransactionSubmitter {
     TransactionSubmitter(NodeService node, Workers workers, Clocks clocks, int waiting) {
         this.node = node;
         this.workers = workers;
-        this.longAnswers = new ThrottledCalls(workers, new WorkBudget(clocks, node::blocksAreLate));
+        this.longAnswers = new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding));
         this.clock = clocks.wall();
         this.ownPermits = new Semaphore(waiting);
         this.clientSlots = new SlotPool(waiting, clocks.nanos());

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,23 +73,24 @@ public final class RpcServer implements AutoCloseable {
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
         List<RpcMethod> methods = Methods.of(node, keys, workers, config, clocks);
-        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::blocksAreLate));
+        Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
         List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
                 .toList();
         JsonRpc rpc = new JsonRpc(
-                Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos());
+                Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos(), node::shedding);
         ByteBudget held = new ByteBudget(config.http().heldBytesInAll());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
                 new Probe(node, workers, node::unhealthy),
                 new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
-                new ThrottledCalls(workers, new WorkBudget(clocks, node::blocksAreLate)),
+                new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding)),
                 rpc,
                 feed,
                 held,
                 drain,
-                Dashboard.load());
+                Dashboard.load(),
+                node::shedding);
         try {
             HttpServer.Listening http =
                     HttpServer.start("rpc-io", IO_THREADS, config.bind(), config.http(), held, service);
@@ -159,6 +161,7 @@ public final class RpcServer implements AutoCloseable {
             ByteBudget held,
             Drain drain,
             Dashboard dashboard,
+            IntSupplier shedding,
             AccessPolicy access)
             implements HttpService {
         private static final String ROOT = "/";
@@ -180,7 +183,8 @@ public final class RpcServer implements AutoCloseable {
                 Feed feed,
                 ByteBudget held,
                 Drain drain,
-                Dashboard dashboard) {
+                Dashboard dashboard,
+                IntSupplier shedding) {
             this(
                     config,
                     health,
@@ -191,6 +195,7 @@ public final class RpcServer implements AutoCloseable {
                     held,
                     drain,
                     dashboard,
+                    shedding,
                     new AccessPolicy(config.access()));
         }
 

@@ -5,6 +5,7 @@ import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -20,15 +21,15 @@ final class CoreShare {
     private final WorkBudget budget;
     private final LongConsumer sleep;
 
-    /** @param price the share is half a core, divided by this */
-    CoreShare(int price, BooleanSupplier isValidator) {
-        this(price, isValidator, Clocks.system(), LockSupport::parkNanos);
+    /** @param price the share is half a core, divided by this and by {@code shedding} */
+    CoreShare(int price, BooleanSupplier isValidator, IntSupplier shedding) {
+        this(price, isValidator, shedding, Clocks.system(), LockSupport::parkNanos);
     }
 
-    CoreShare(int price, BooleanSupplier isValidator, Clocks clocks, LongConsumer sleep) {
+    CoreShare(int price, BooleanSupplier isValidator, IntSupplier shedding, Clocks clocks, LongConsumer sleep) {
         this.price = price;
         this.isValidator = isValidator;
-        this.budget = new WorkBudget(clocks);
+        this.budget = new WorkBudget(clocks, shedding);
         this.sleep = sleep;
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -106,6 +107,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
      * @param strangers where a stranger is connected from; empty if the peer is trusted
      * @param unwanted whether a stranger's transaction is dropped unverified
      * @param isValidator whether this node is one of the current set
+     * @param shedding the number by which the shares of strangers are divided now
      * @param threads number of threads in each of the pools of trusted peers
      */
     public VerifierPool(
@@ -115,6 +117,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
             Function<PeerId, Optional<Origin>> strangers,
             Predicate<Transaction> unwanted,
             BooleanSupplier isValidator,
+            IntSupplier shedding,
             int threads,
             LongSupplier nanoClock) {
         this.strangers = strangers;
@@ -134,9 +137,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
                 unwanted,
-                () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator),
+                () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator, shedding),
                 nanoClock);
-        this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator);
+        this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding);
     }
 
     private Optional<ValidatorSet> latestSet() {

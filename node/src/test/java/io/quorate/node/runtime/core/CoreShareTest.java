@@ -10,10 +10,11 @@ import org.junit.jupiter.api.Test;
 class CoreShareTest {
     private long nanos;
     private long cpuNanos;
+    private int shedding = 1;
 
     private Duration timeForTenSecondsOfWork(boolean validator) {
         Clocks clocks = new Clocks(InstantSource.system(), () -> nanos, () -> cpuNanos);
-        CoreShare share = new CoreShare(5, () -> validator, clocks, sleep -> nanos += sleep);
+        CoreShare share = new CoreShare(5, () -> validator, () -> shedding, clocks, sleep -> nanos += sleep);
         for (int i = 0; i < 10_000; i++) {
             share.run(() -> {
                 nanos += 1_000_000;
@@ -31,5 +32,11 @@ class CoreShareTest {
     @Test
     void anotherNodeGivesThemAllTheTimeTheyNeed() {
         assertThat(timeForTenSecondsOfWork(false)).hasSeconds(10);
+    }
+
+    @Test
+    void theShareShrinksWhileTheNodeShedsLoad() {
+        shedding = 8;
+        assertThat(timeForTenSecondsOfWork(true)).isBetween(Duration.ofSeconds(798), Duration.ofSeconds(800));
     }
 }

@@ -63,7 +63,7 @@ class StrangerPaceTest {
                 pace,
                 beats::acquire,
                 futile -> false,
-                () -> new CoreShare(1, () -> false),
+                () -> new CoreShare(1, () -> false, () -> 1),
                 () -> 0)) {
             for (int i = 0; i < 3; i++) {
                 Message one = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i)));

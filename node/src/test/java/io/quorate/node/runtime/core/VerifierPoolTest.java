@@ -74,6 +74,7 @@ class VerifierPoolTest {
             peer -> peer.equals(EVE) ? Optional.of(Origin.UNKNOWN) : Optional.empty(),
             transaction -> transaction.size() < 500,
             () -> false,
+            () -> 1,
             2,
             () -> nanos);
 

@@ -7,8 +7,10 @@ import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
@@ -118,6 +120,9 @@ record RpcClient(RpcConnection connection) {
             line = "the node at " + where + " does not answer in time";
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
             line = "no node answers at " + where + ": start the node, or say where it runs with --rpc URL";
+        } else if (e instanceof SocketException || e instanceof EOFException) {
+            line = "what answers at " + where
+                    + " closed the connection, maybe after it took the call: a node does so when it stops or is overloaded; else check --rpc";
         } else {
             line = "what answers at " + where + " is no node of ours: " + e.getMessage();
         }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.NoHttpResponseException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
@@ -34,6 +36,7 @@ import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.apache.hc.core5.http.protocol.HttpProcessor;
 import org.apache.hc.core5.http.protocol.RequestContent;
 import org.apache.hc.core5.http.protocol.RequestTargetHost;
+import org.apache.hc.core5.net.URIAuthority;
 
 /**
  * Posts JSON to one HTTP or HTTPS URL, and keeps some connections open for later requests. A request is never sent
@@ -47,6 +50,9 @@ final class HttpEndpoint {
 
     /** A connection that finds no place among the idle ones is closed. */
     private static final int MAX_IDLE = 16;
+
+    /** A router may forget an idle connection without a word. */
+    private static final long MAX_IDLE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final Http1Config LIMITS =
             Http1Config.custom().setMaxHeaderCount(100).setMaxLineLength(8_192).build();
@@ -64,13 +70,15 @@ final class HttpEndpoint {
     private final URI url;
     private final Optional<String> token;
     private final int maxBytes;
-    private final BlockingDeque<Connection> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+    private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
     record Answer(int status, byte[] body) {}
 
     /** Closing the socket ends every wait of the connection, also one inside TLS. */
     private record Connection(Socket socket, DefaultBHttpClientConnection http) {}
+
+    private record Idle(Connection connection, long since) {}
 
     private record Exchange(Answer answer, boolean keepAlive) {}
 
@@ -97,11 +105,14 @@ final class HttpEndpoint {
         try {
             Exchange exchange =
                     WAITERS.submit(() -> exchange(connection, json)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            kept = exchange.keepAlive() && idle.offerFirst(connection);
+            kept = exchange.keepAlive() && idle.offerFirst(new Idle(connection, System.nanoTime()));
             return exchange.answer();
         } catch (TimeoutException e) {
             throw new HttpTimeoutException("no complete answer in time");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof NoHttpResponseException) {
+                throw new EOFException("the connection was closed without an answer");
+            }
             throw e.getCause() instanceof IOException failure
                     ? failure
                     : new IOException("the answer is not HTTP", e.getCause());
@@ -113,14 +124,26 @@ final class HttpEndpoint {
     }
 
     private Connection openOrIdle() throws IOException {
-        for (Connection found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
-            // Waits a millisecond for the end of the stream.
-            if (!found.http().isStale()) {
-                return found;
+        for (Idle found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
+            if (System.nanoTime() - found.since() < MAX_IDLE_NANOS
+                    && isSilent(found.connection().socket())) {
+                return found.connection();
             }
-            found.socket().close();
+            found.connection().socket().close();
         }
         return new Connection(new Socket(), new DefaultBHttpClientConnection(LIMITS));
+    }
+
+    /** Listens for a millisecond. The server may have closed, or sent an error that would pass for the next answer. */
+    private static boolean isSilent(Socket socket) throws IOException {
+        socket.setSoTimeout(1);
+        try {
+            var unused = socket.getInputStream().read();
+            return false;
+        } catch (IOException e) {
+            socket.setSoTimeout(0);
+            return e instanceof SocketTimeoutException;
+        }
     }
 
     private Exchange exchange(Connection connection, byte[] json) throws IOException, HttpException {
@@ -128,6 +151,7 @@ final class HttpEndpoint {
             connect(connection);
         }
         ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
+        request.setAuthority(new URIAuthority(url.getHost(), url.getPort())); // without a user name
         request.setHeader("Content-Type", "application/json");
         token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
         request.setEntity(new ByteArrayEntity(json, null));

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
- * A JSON-RPC 2.0 connection over HTTP to one node at a time. Answers are not verified. An answer longer than {@link
+ * A JSON-RPC 2.0 connection over HTTP to one node at a time. Answers are not verified. Java's settings for proxies are ignored. An answer longer than {@link
  * #MAX_ANSWER_BYTES} fails. Thread-safe.
  *
  * <p>With several nodes, calls go to the first until it does not answer, and then to the next. A call is repeated there
@@ -53,7 +53,15 @@ public final class RpcConnection {
      * @param token the token for {@code Authorization: Bearer}, if the node requires one
      */
     public record Node(URI url, Optional<String> token) {
-        /** @throws IllegalArgumentException if it is not an HTTP URL */
+        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
+        public Node {
+            url = uri(url.toString());
+            if (token.filter(text -> text.contains("\n") || text.contains("\r")).isPresent()) {
+                throw new IllegalArgumentException("a token has one line");
+            }
+        }
+
+        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
         public Node(String url, Optional<String> token) {
             this(uri(url), token);
         }

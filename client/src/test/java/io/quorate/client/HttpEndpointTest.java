@@ -4,21 +4,34 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The test plays the server on a plain socket. */
 class HttpEndpointTest {
@@ -124,5 +137,71 @@ class HttpEndpointTest {
     void aClosedPortMeansThatNothingWasSent() throws IOException {
         server.close();
         assertThatThrownBy(post(endpoint)::get).hasCauseInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void whatAServerSendsUnaskedIsNotTheNextAnswer() throws Exception {
+        Future<HttpEndpoint.Answer> first = post(endpoint);
+        try (Socket idle = server.accept()) {
+            answer(idle, OK);
+            first.get();
+            idle.setTcpNoDelay(true);
+            idle.getOutputStream().write("HTTP/1.1 408 Timeout\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
+
+            Future<HttpEndpoint.Answer> second = post(endpoint);
+            try (Socket fresh = server.accept()) {
+                answer(fresh, OK);
+                assertThat(second.get().status()).isEqualTo(200);
+            }
+        }
+    }
+
+    @Test
+    void aTokenIsSentToNoOtherScheme() {
+        assertThatThrownBy(() -> new RpcConnection.Node(URI.create("wss://127.0.0.1/"), Optional.of("secret")))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void httpsTakesATrustedCertificateOnlyForItsOwnHost(@TempDir Path directory) throws Exception {
+        SSLContext before = SSLContext.getDefault();
+        SSLContext context = selfTrusting("127.0.0.1", directory.resolve("keys.p12"));
+        HttpsServer https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        https.setHttpsConfigurator(new HttpsConfigurator(context));
+        https.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        https.start();
+        SSLContext.setDefault(context);
+        try {
+            Function<String, HttpEndpoint> at = host -> new HttpEndpoint(
+                    URI.create("https://" + host + ":" + https.getAddress().getPort() + "/"), Optional.empty(), 100);
+            HttpEndpoint right = at.apply("user@127.0.0.1");
+            assertThat(post(right).get().status()).isEqualTo(204);
+            assertThat(post(right).get().status()).isEqualTo(204);
+            assertThatThrownBy(post(at.apply("localhost"))::get).hasCauseInstanceOf(SSLHandshakeException.class);
+        } finally {
+            SSLContext.setDefault(before);
+            https.stop(0);
+        }
+    }
+
+    private static SSLContext selfTrusting(String address, Path file) throws Exception {
+        String keytool =
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        List<String> command =
+                new ArrayList<>(List.of(keytool, "-keystore", file.toString(), "-ext", "san=ip:" + address));
+        command.addAll(List.of("-genkeypair -keyalg EC -dname CN=test -storepass secret".split(" ")));
+        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+        KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, "secret".toCharArray());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
     }
 }

@@ -18,12 +18,9 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
     private static final long CONNECTION_NANOS = 100_000;
 
     private final WorkBudget budget;
-    private final int price;
 
-    /** @param price the factor of the charge */
-    AcceptGate(WorkBudget budget, int price) {
+    AcceptGate(WorkBudget budget) {
         this.budget = budget;
-        this.price = price;
     }
 
     @Override
@@ -35,7 +32,7 @@ final class AcceptGate extends ChannelInboundHandlerAdapter {
                 child.unsafe().closeForcibly(); // it has no thread yet
                 return;
             }
-            budget.chargeAlone(from, price * CONNECTION_NANOS);
+            budget.charge(from, CONNECTION_NANOS);
         }
         context.fireChannelRead(child);
     }

@@ -121,8 +121,7 @@ public final class HttpServer implements AutoCloseable {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
-                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT)
-                        .after(new AcceptGate(server.reading, server.readPrice)))
+                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT).after(new AcceptGate(server.reading)))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte

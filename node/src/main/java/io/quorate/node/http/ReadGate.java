@@ -68,7 +68,7 @@ final class ReadGate extends ChannelDuplexHandler {
     }
 
     private void pauseIfInDebt(ChannelHandlerContext context) {
-        long wait = budget.waitNanos(from);
+        long wait = budget.ownWaitNanos(from);
         if (wait > 0 && pause == null && context.channel().isActive()) {
             pause = context.executor().schedule(() -> resume(context), wait, TimeUnit.NANOSECONDS);
             context.channel().config().setAutoRead(false);

@@ -238,12 +238,18 @@ final class Connector implements AutoCloseable {
         return child.remoteAddress() instanceof InetSocketAddress remote && book.isOfValidator(remote.getAddress());
     }
 
+    private static boolean isLocal(Channel child) {
+        return child.remoteAddress() instanceof InetSocketAddress remote
+                && remote.getAddress().isLoopbackAddress();
+    }
+
     private Channel listen(InetSocketAddress address, IntSupplier shedding) throws IOException {
         AcceptLimit withoutSlot = new AcceptLimit(WITHOUT_SLOT, this::isOfValidator);
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())
-                .handler(withoutSlot.after(new AcceptPace(shedding, this::isOfValidator, System::nanoTime)))
+                .handler(withoutSlot.after(
+                        new AcceptPace(shedding, child -> isOfValidator(child) || isLocal(child), System::nanoTime)))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)

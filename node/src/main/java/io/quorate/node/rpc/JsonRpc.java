@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -81,7 +82,8 @@ public final class JsonRpc {
             return () -> false;
         }
         long begin = cpuNanos.getAsLong();
-        return () -> cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS / shedding.getAsInt();
+        AtomicBoolean first = new AtomicBoolean(true);
+        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS / shedding.getAsInt();
     }
 
     private static RpcError notDone(String reason) {

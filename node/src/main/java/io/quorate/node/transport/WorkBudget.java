@@ -3,6 +3,7 @@ package io.quorate.node.transport;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Limits the processor time that each client may use (operations.md, HTTP). Used time becomes a debt, which shrinks as time
@@ -47,6 +48,7 @@ public final class WorkBudget {
     private long remotePaidOffAt;
 
     private long cleanedAt;
+    private int factor = 1;
 
     /** Creates a budget that never shrinks. */
     public WorkBudget(Clocks clocks) {
@@ -72,20 +74,31 @@ public final class WorkBudget {
 
     /** How long a client has to wait for its next call, in nanoseconds; 0 if it does not have to. */
     public synchronized long waitNanos(Origin from) {
-        long now = clocks.nanos().getAsLong();
-        long common = from.equals(Origin.LOOPBACK) ? 0 : remotePaidOffAt - now - COMMON_BURST_NANOS;
-        return Math.max(0, Math.max(ownWait(from, now), common));
+        long own = ownWaitNanos(from);
+        return from.equals(Origin.LOOPBACK) ? own : Math.max(own, remotePaidOffAt - nanos() - COMMON_BURST_NANOS);
     }
 
-    /** Whether the node sheds load, and this client has used up its own share. */
+    /** The wait for the client's own debt alone. That is enough if each task is short, and light clients never wait. */
+    public synchronized long ownWaitNanos(Origin from) {
+        long now = nanos();
+        followShedding(now);
+        return Math.max(0, paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS);
+    }
+
+    /** Whether the node sheds load, and this client has used up a share of its own. */
     public synchronized boolean isShed(Origin from) {
-        return !from.equals(Origin.LOOPBACK)
-                && shedding.getAsInt() > 1
-                && ownWait(from, clocks.nanos().getAsLong()) > 0;
+        return ownWaitNanos(from) > 0 && factor > 1 && paidOffAt.containsKey(from) && !from.equals(Origin.LOOPBACK);
     }
 
-    private long ownWait(Origin from, long now) {
-        return paidOffAt.getOrDefault(account(from), now) - now - BURST_NANOS;
+    /** Debts shrink as the shares grow back. Else a stall of seconds would delay clients for minutes. */
+    private void followShedding(long now) {
+        int before = factor;
+        factor = shedding.getAsInt();
+        if (factor < before) {
+            LongUnaryOperator shrunk = when -> now + (when - now) * factor / before;
+            paidOffAt.replaceAll((client, when) -> client.equals(Origin.LOOPBACK) ? when : shrunk.applyAsLong(when));
+            remotePaidOffAt = shrunk.applyAsLong(remotePaidOffAt);
+        }
     }
 
     /**
@@ -108,18 +121,13 @@ public final class WorkBudget {
 
     /** Charges a client for this much work, in nanoseconds. */
     public synchronized void charge(Origin from, long work) {
-        chargeAlone(from, work);
+        long now = nanos();
+        followShedding(now);
         if (!from.equals(Origin.LOOPBACK)) {
-            long now = clocks.nanos().getAsLong();
             // One long task must not delay the others: its client pays for it.
-            long debt = REMOTE_PRICE * Math.min(shedding.getAsInt() * work, BURST_NANOS);
-            remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + debt;
+            long common = REMOTE_PRICE * Math.min(factor * work, BURST_NANOS);
+            remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + common;
         }
-    }
-
-    /** Charges a client, but not all other machines together. This is for work that no wait holds back. */
-    public synchronized void chargeAlone(Origin from, long work) {
-        long now = clocks.nanos().getAsLong();
         if (now - cleanedAt >= CLEANUP_NANOS) {
             cleanedAt = now;
             paidOffAt.values().removeIf(when -> when - now <= 0);
@@ -130,7 +138,7 @@ public final class WorkBudget {
         if (paidOffAt.putIfAbsent(account, now) == null) {
             networks.merge(account.network(), 1, Integer::sum);
         }
-        long price = account.equals(Origin.LOOPBACK) ? 1 : shedding.getAsInt() * remotePrice(account.network());
+        long price = account.equals(Origin.LOOPBACK) ? 1 : factor * remotePrice(account.network());
         long debt = Math.max(0, paidOffAt.getOrDefault(account, now) - now) + price * work;
         paidOffAt.put(account, now + Math.min(debt, MAX_DEBT_NANOS));
     }

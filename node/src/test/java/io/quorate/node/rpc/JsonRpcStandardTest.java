@@ -58,7 +58,8 @@ class JsonRpcStandardTest {
                         throw new StackOverflowError("on purpose");
                     })),
             100,
-            () -> called.size() * JsonRpc.REMOTE_BODY_NANOS / 10);
+            () -> called.size() * JsonRpc.REMOTE_BODY_NANOS / 10,
+            () -> 1);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(

@@ -117,4 +117,25 @@ class WorkBudgetTest {
         assertThat(budget.isShed(LIGHT)).isFalse();
         assertThat(budget.isShed(Origin.LOOPBACK)).isFalse();
     }
+
+    @Test
+    void debtsShrinkWhenTheSheddingEnds() {
+        shedding = 32;
+        work(HEAVY, SECOND);
+        assertThat(budget.waitNanos(HEAVY)).isEqualTo(63 * SECOND);
+
+        shedding = 1;
+        assertThat(budget.waitNanos(HEAVY)).isEqualTo(SECOND);
+    }
+
+    @Test
+    void aLightClientHasNoWaitOfItsOwnAmongAHundredHeavyOnes() {
+        shedding = 32;
+        for (int i = 0; i < 100; i++) {
+            work(Origin.named("greedy" + i), SECOND);
+        }
+        work(LIGHT, MILLISECOND / 10);
+
+        assertThat(budget.ownWaitNanos(LIGHT)).isZero();
+    }
 }

@@ -39,7 +39,8 @@ class StrangerTimeTest {
         }
     }
 
-    private final StrangerTime time = new StrangerTime(now::get, () -> 1, context -> "the only event loop");
+    private int shedding = 1;
+    private final StrangerTime time = new StrangerTime(now::get, () -> shedding, context -> "the only event loop");
 
     private EmbeddedChannel channel() {
         EmbeddedChannel channel =
@@ -70,6 +71,14 @@ class StrangerTimeTest {
         passTime(1, stranger);
         assertThat(read).containsExactly(15, 16, 17);
         assertThat(stranger.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void whileTheNodeShedsLoadStrangersKeepAQuarterOfTheirTime() {
+        shedding = 32;
+        channel().writeInbound(4, 1, 2);
+
+        assertThat(read).containsExactly(4, 1);
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** The examples of the JSON-RPC 2.0 specification, section 7, and further requirements of its text. */
 class JsonRpcStandardTest {
     private final List<String> called = new ArrayList<>();
+    private int shedding = 1;
     private final JsonRpc rpc = new JsonRpc(
             List.of(
                     method(
@@ -59,7 +60,7 @@ class JsonRpcStandardTest {
                     })),
             100,
             () -> called.size() * JsonRpc.REMOTE_BODY_NANOS / 10,
-            () -> 1);
+            () -> shedding);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
         return new RpcMethod(
@@ -402,5 +403,9 @@ class JsonRpcStandardTest {
                 .isEqualTo(BooleanNode.FALSE);
         answer(batch);
         assertThat(called).hasSize(11 + 100);
+
+        shedding = 32;
+        var unused = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote).join();
+        assertThat(called).as("only the first call, while the node sheds load").hasSize(11 + 100 + 1);
     }
 }

@@ -138,4 +138,12 @@ class WorkBudgetTest {
 
         assertThat(budget.ownWaitNanos(LIGHT)).isZero();
     }
+
+    @Test
+    void longTasksFromEverNewAddressesDoNotEscapeTheShedding() {
+        shedding = 32;
+        work(HEAVY, 3 * SECOND);
+
+        assertThat(budget.waitNanos(Origin.named("the next address"))).isEqualTo(61 * SECOND);
+    }
 }

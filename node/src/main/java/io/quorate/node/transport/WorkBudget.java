@@ -125,7 +125,7 @@ public final class WorkBudget {
         followShedding(now);
         if (!from.equals(Origin.LOOPBACK)) {
             // One long task must not delay the others: its client pays for it.
-            long common = REMOTE_PRICE * factor * Math.min(work, BURST_NANOS);
+            long common = (long) REMOTE_PRICE * factor * Math.min(work, BURST_NANOS);
             remotePaidOffAt = now + Math.max(0, remotePaidOffAt - now) + common;
         }
         if (now - cleanedAt >= CLEANUP_NANOS) {

@@ -102,15 +102,7 @@ class SplitVotesTest {
         solo.votes(finalizes(1, 0, red), LIAR);
         solo.sent.clear();
 
-        solo.from(
-                1,
-                new Message.StatusMessage(new Status(
-                        round(2),
-                        new Height(1),
-                        round(1),
-                        List.of(),
-                        Signers.none(chain.set.size()),
-                        List.of(nullified()))));
+        peerTells(round(1), nullified());
 
         assertThat(solo.sent)
                 .contains(new Solo.Sent(
@@ -122,16 +114,9 @@ class SplitVotesTest {
         decide();
         solo.votes(finalizes(1, 0, red), LIAR).sent.clear();
 
-        solo.from(
-                1,
-                new Message.StatusMessage(new Status(
-                        round(2),
-                        new Height(1),
-                        Round.GENESIS,
-                        List.of(),
-                        Signers.none(chain.set.size()),
-                        List.of(new VoteHoldings(
-                                finalizes(1, 0, red), nullified().voters())))));
+        peerTells(
+                Round.GENESIS,
+                new VoteHoldings(finalizes(1, 0, red), nullified().voters()));
 
         assertThat(solo.sent(Message.VoteMessage.class)).isEmpty();
     }
@@ -142,17 +127,17 @@ class SplitVotesTest {
         solo.votes(finalizes(1, 0, red), LIAR).sent.clear();
         VoteHoldings madeUp = new VoteHoldings(nullifies(1), Signers.none(1_000).with(new ValidatorIndex(LIAR)));
 
-        solo.from(
-                1,
-                new Message.StatusMessage(new Status(
-                        round(2),
-                        new Height(1),
-                        round(1),
-                        List.of(),
-                        Signers.none(chain.set.size()),
-                        List.of(madeUp))));
+        peerTells(round(1), madeUp);
 
         assertThat(solo.sent(Message.VoteMessage.class))
                 .noneMatch(sent -> sent.vote().validator().equals(new ValidatorIndex(LIAR)));
+    }
+
+    private void peerTells(Round finalized, VoteHoldings held) {
+        Signers nobody = Signers.none(chain.set.size());
+        solo.from(
+                1,
+                new Message.StatusMessage(
+                        new Status(round(2), new Height(1), finalized, List.of(), nobody, List.of(held))));
     }
 }

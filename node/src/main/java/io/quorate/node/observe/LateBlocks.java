@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Knows whether the next final block is late, which it may be for want of processor time. The replica's thread reports, any
- * thread reads.
+ * Knows whether final blocks are late, which they may be for want of processor time. They are late if the next one is overdue,
+ * or if this node lags behind the others. The replica's thread reports, any thread reads.
  */
 public final class LateBlocks implements Observer {
     /** Enough for the next leader to succeed after one that is down. */
@@ -24,25 +24,32 @@ public final class LateBlocks implements Observer {
     /** A node that starts must find its peers first. */
     private static final long START_NANOS = Duration.ofSeconds(5).toNanos();
 
+    /** A block that is older when it becomes final here was final elsewhere long before. Clocks may differ by 2 s. */
+    private static final long MAX_AGE_MILLIS = Duration.ofSeconds(3).toMillis();
+
     private final long intervalNanos;
     private final LongSupplier nanos;
+    private final LongSupplier millis;
     private volatile long dueAt;
+    private volatile boolean lags;
 
     /**
      * Creates an observer.
      *
      * @param blockInterval how long a leader without transactions waits before it proposes
      * @param nanos a monotonic clock
+     * @param millis the time of day, as blocks carry it
      */
-    public LateBlocks(Duration blockInterval, LongSupplier nanos) {
+    public LateBlocks(Duration blockInterval, LongSupplier nanos, LongSupplier millis) {
         this.intervalNanos = blockInterval.toNanos();
         this.nanos = nanos;
+        this.millis = millis;
         this.dueAt = nanos.getAsLong() + intervalNanos + START_NANOS;
     }
 
-    /** Whether the next block has been due for a while. */
+    /** Whether the next block has been due for a while, or the last one was old when it came. */
     public boolean isLate() {
-        return nanos.getAsLong() - dueAt > PATIENCE_NANOS;
+        return lags || nanos.getAsLong() - dueAt > PATIENCE_NANOS;
     }
 
     /** A view that is given up had a block due, however long the interval is. */
@@ -61,5 +68,6 @@ public final class LateBlocks implements Observer {
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         dueAt = nanos.getAsLong() + intervalNanos;
+        lags = millis.getAsLong() - block.header().time().millis() > MAX_AGE_MILLIS;
     }
 }

@@ -177,7 +177,7 @@ final class Wiring {
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         CertifiedSubjects certified = new CertifiedSubjects(published::sets);
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
-        LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime);
+        LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
         this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
         this.verifierPool = resources.add(new VerifierPool(
                 new Ingress(verifier, keys.validator()::holds, certified),

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class LateBlocksTest {
     private long nanos;
-    private final LateBlocks blocks = new LateBlocks(Duration.ofSeconds(10), () -> nanos);
+    private long millis = EmptyBlocks.at(1).header().time().millis();
+    private final LateBlocks blocks = new LateBlocks(Duration.ofSeconds(10), () -> nanos, () -> millis);
 
     private boolean isLateAfterHalfASecond() {
         nanos += Duration.ofMillis(500).toNanos();
@@ -54,5 +55,17 @@ class LateBlocksTest {
 
         assertThat(isLateAfterHalfASecond()).isFalse();
         assertThat(isLateAfterHalfASecond()).isTrue();
+    }
+
+    /** A starved node can apply a block every moment, and still fall further and further behind. */
+    @Test
+    void blocksAreLateWhileTheyAreOldOnArrival() {
+        millis += 3_001;
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+        assertThat(blocks.isLate()).isTrue();
+
+        millis -= 1;
+        blocks.finalized(Round.of(1, 2), EmptyBlocks.at(2), List.of(), List.of(), Optional.empty());
+        assertThat(blocks.isLate()).isFalse();
     }
 }

@@ -13,6 +13,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.View;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -57,6 +58,9 @@ final class BlockTree {
     private final Map<Reason, KeptBlocks> byReason = new EnumMap<>(Reason.class);
     private final Map<BlockId, Claim> claims = new TreeMap<>();
     private final TreeMap<View, List<BlockId>> claimed = new TreeMap<>();
+    /** The blocks that have a result. */
+    private final Set<Node> executed = new LinkedHashSet<>();
+
     private Block head;
     private long looks;
     /** Estimated memory of all execution results. */
@@ -198,7 +202,7 @@ final class BlockTree {
 
     /** A leader chooses the height of its block, so {@link #advance} may never drop it. Its reason must end instead. */
     private void releaseProposed() {
-        List<Node> proposed = List.copyOf(keptFor(Reason.PROPOSED).nodes.values());
+        List<Node> proposed = scan(keptFor(Reason.PROPOSED).nodes.values());
         proposed.forEach(node -> move(node, Reason.NONE));
         proposed.forEach(this::raiseAsClaimed);
     }
@@ -262,6 +266,7 @@ final class BlockTree {
             levels.remove(node.height());
         }
         keptFor(node.reason).remove(node);
+        executed.remove(node);
         resultBytes -= node.resultFootprint();
     }
 
@@ -269,6 +274,11 @@ final class BlockTree {
         resultBytes -= node.resultFootprint();
         node.result = result;
         resultBytes += node.resultFootprint();
+        if (result.isPresent()) {
+            executed.add(node);
+        } else {
+            executed.remove(node);
+        }
     }
 
     /**
@@ -282,7 +292,7 @@ final class BlockTree {
                     at = look(at.get().parent())) {
                 branch.add(at.get().block().id());
             }
-            nodes.values().stream()
+            scan(executed).stream()
                     .filter(node -> !branch.contains(node.block().id()))
                     .forEach(node -> keep(node, Optional.empty()));
         }
@@ -331,6 +341,12 @@ final class BlockTree {
     private Optional<Node> look(BlockId id) {
         looks++;
         return Optional.ofNullable(nodes.get(id));
+    }
+
+    /** A copy to walk through, which counts as a lookup of each node. */
+    private List<Node> scan(Collection<Node> some) {
+        looks += some.size();
+        return List.copyOf(some);
     }
 
     /** Number of node lookups so far; tests use it to measure the work of a call. */
@@ -391,7 +407,7 @@ final class BlockTree {
 
     /** The blocks that are also in the journal, in order of arrival. */
     List<Block> journaled() {
-        return nodes.values().stream()
+        return scan(nodes.values()).stream()
                 .filter(node -> node.journaled)
                 .map(Node::block)
                 .toList();

@@ -264,6 +264,25 @@ class BlockTreeTest {
         assertThat(lookupsWhileCatchingUp(4_000)).isEqualTo(lookupsWhileCatchingUp(100));
     }
 
+    @Test
+    void evictingResultsCostsTheSameHoweverManyBlocksWait() {
+        assertThat(lookupsOverTheLimit(4_000)).isEqualTo(lookupsOverTheLimit(100));
+    }
+
+    private long lookupsOverTheLimit(int waiting) {
+        BlockTree behind = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
+        for (int i = 0; i < waiting; i++) {
+            Block block = block(100 + i, samples.blockId(), List.of());
+            behind.keep(block.id(), new View(100 + i), Reason.CERTIFIED);
+            behind.add(CheckedBlock.good(block));
+        }
+        long before = behind.looks();
+        for (long bytes = 0; bytes < 2 * BlockTree.LIMIT_BYTES; bytes += RESULT.length) {
+            behind.addExecuted(block(11, head.id(), List.of()), result());
+        }
+        return behind.looks() - before;
+    }
+
     private long lookupsWhileCatchingUp(int live) {
         List<Block> gap = new ArrayList<>();
         BlockId parent = head.id();

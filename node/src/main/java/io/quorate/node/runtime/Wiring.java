@@ -324,6 +324,10 @@ final class Wiring {
                 }
                 present.close();
             }
+            if (config.voting().haltHeight().isPresent()) {
+                throw OperatorException.failure("--sync snapshot may fetch a state above --halt-height: start without"
+                        + " --halt-height until the snapshot is here, or use --sync blocks");
+            }
             fetchSnapshot(base, scheme, network(config, scheme));
         }
         return openStore(base);

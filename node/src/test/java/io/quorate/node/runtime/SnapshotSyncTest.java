@@ -92,6 +92,15 @@ class SnapshotSyncTest {
         }
     }
 
+    /** A snapshot above the halt height may hold the state of the next version. */
+    @Test
+    void noSnapshotIsFetchedUnderAHaltHeight() {
+        Map<String, String> both = Map.of("sync", "snapshot", "halt-height", "10");
+
+        assertThatThrownBy(() -> LocalNodes.start(follower(DevelopmentKeys.DAVE, both)))
+                .hasMessageContaining("start without --halt-height");
+    }
+
     @Test
     void aNodeThatHasOnlyGenesisStartsFromASnapshot() throws Exception {
         LocalNodes.start(follower(DevelopmentKeys.DAVE, Map.of())).close();

@@ -50,6 +50,9 @@ final class ExplorerReplica implements Network, Observer {
     final MemoryBlockStore store = new MemoryBlockStore(disk);
     final MemorySigningJournal journal = new MemorySigningJournal(disk, 10_000);
     private final VotePrerequisites votePrerequisites = new VotePrerequisites(journal, store);
+    /** Whether the next start asks the others for its votes. Otherwise it trusts its journal, and signs at once. */
+    boolean asks;
+
     private Replica replica;
     private BlockTime clock;
     private int charges;
@@ -89,10 +92,9 @@ final class ExplorerReplica implements Network, Observer {
         if (honest) {
             checker.restarting(validator, store.height());
         }
-        // The replica signs at once, without asking others for its votes. No disk is lost here, so its journal has
-        // all of them.
+        ReplicaConfig config = new ReplicaConfig(explorerChain.genesis, new MempoolConfig(100, 1 << 20, 100));
         Replica opened = new Replica(
-                new ReplicaConfig(explorerChain.genesis, new MempoolConfig(100, 1 << 20, 100)).resuming(),
+                asks ? config : config.resuming(),
                 new ReplicaPorts(
                         this,
                         (timer, delay) -> armed.add(timer),

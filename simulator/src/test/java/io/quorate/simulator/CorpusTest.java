@@ -42,6 +42,11 @@ class CorpusTest {
 
     private static final int LOST_DISKS_RANGE = 15;
 
+    /** First seed whose validators stand behind sentries, and listen before their first vote. */
+    private static final long SENTRIES = 2_000_000_000;
+
+    private static final int SENTRIES_RANGE = 24;
+
     /** Seeds that once revealed a bug in the protocol or in the simulator. */
     private static final List<Long> REMEMBERED = List.of(
             165L,
@@ -142,6 +147,15 @@ class CorpusTest {
     void everyInvariantHoldsForLostAndOutdatedDisks() {
         List<String> failures = new ArrayList<>();
         LongStream.range(LOST_DISKS, LOST_DISKS + LOST_DISKS_RANGE)
+                .filter(Corpus::isChosen)
+                .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void everyInvariantHoldsBehindSentriesAndWithTheDoppelgangerCheck() {
+        List<String> failures = new ArrayList<>();
+        LongStream.range(SENTRIES, SENTRIES + SENTRIES_RANGE)
                 .filter(Corpus::isChosen)
                 .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();

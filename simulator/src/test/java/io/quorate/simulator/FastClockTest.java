@@ -29,7 +29,8 @@ class FastClockTest {
                 new ClientLoad(false, 100),
                 20,
                 MILLIS,
-                0);
+                0,
+                false);
         RunResult result = Simulation.run(scenario, RunObserver.NONE);
         assertThat(result.violation()).isEmpty();
         return result.heightAtHeal();

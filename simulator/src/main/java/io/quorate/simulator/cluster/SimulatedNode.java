@@ -294,7 +294,8 @@ final class SimulatedNode {
             reportKeptBlocks();
         }
         resendCheck.begin(world.queue().now());
-        ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL));
+        ReplicaConfig config = options.apply(new ReplicaConfig(world.genesis(), World.MEMPOOL)
+                .withDoppelgangerCheck(world.scenario().doppelgangerCheck()));
         // A validator with twins skips the query for its earlier votes. So do all if the cost of views is measured.
         Replica started = new Replica(
                 isTwin() || world.costs().isPresent() ? config.resuming() : config, replicaPorts, world.verifier());

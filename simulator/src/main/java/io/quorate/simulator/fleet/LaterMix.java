@@ -35,6 +35,9 @@ final class LaterMix {
     /** First seed with faults of operators: lost disks, restored old copies, moved nodes, late connections. */
     static final long FIRST_OPERATOR_FAULTS = 1_000_000;
 
+    /** First seed whose validators may stand behind a sentry, and may listen before their first vote. */
+    static final long FIRST_SENTRIES = 2_000_000_000;
+
     /** Upper bound of the calls to disk and network during a start. */
     private static final int MAX_START_CALLS = 16;
 
@@ -100,6 +103,10 @@ final class LaterMix {
                 faults.addAll(operatorFaults(node));
             }
         }
+        SeededRandom sentryRandom = SeededRandom.of(drawn.seed(), "sentries");
+        if (seed >= FIRST_SENTRIES && drawn.nodes() > 2 && sentryRandom.happens(0.4)) {
+            faults.add(sentry(sentryRandom));
+        }
         ClientLoad clientLoad =
                 new ClientLoad(drawn.clientLoad().lesson(), drawn.clientLoad().perSecond(), random.happens(0.7));
         Scenario changed = new Scenario(
@@ -111,6 +118,9 @@ final class LaterMix {
                 drawn.chain(),
                 clientLoad,
                 drawn.views());
+        if (seed >= FIRST_SENTRIES && sentryRandom.happens(0.5)) {
+            changed = changed.withDoppelgangerCheck();
+        }
         return seed < FIRST_BUSY
                 ? changed
                 : changed.withBusyNodes(
@@ -185,6 +195,13 @@ final class LaterMix {
             }
         }
         return added;
+    }
+
+    private Fault sentry(SeededRandom from) {
+        long begin = from.below(horizon);
+        int node = from.below(drawn.nodes());
+        int relay = (node + from.between(1, drawn.nodes() - 1)) % drawn.nodes();
+        return new Fault.Behind(begin, begin + from.between(1_000L, 20_000L), node, relay);
     }
 
     private Fault restart() {

@@ -17,6 +17,7 @@ import java.util.SortedSet;
  * @param leastMillis minimum time before the network heals, so that all requested faults end first
  * @param busyMicros maximum time that a node is busy with a step; messages that arrive meanwhile share the next step.
  *     With 0 each message has its own step at once
+ * @param doppelgangerCheck whether validators listen before their first vote, as they do outside development chains
  */
 public record Scenario(
         long seed,
@@ -28,7 +29,8 @@ public record Scenario(
         ClientLoad clientLoad,
         long views,
         long leastMillis,
-        long busyMicros) {
+        long busyMicros,
+        boolean doppelgangerCheck) {
     /** Maximum number of nodes. */
     public static final int MOST_NODES = 1_000;
 
@@ -39,7 +41,7 @@ public record Scenario(
         faults = List.copyOf(faults);
     }
 
-    /** Creates a scenario without a minimum time and without busy nodes. */
+    /** Creates a scenario without a minimum time, busy nodes or doppelganger check. */
     public Scenario(
             long seed,
             List<Long> powers,
@@ -49,7 +51,7 @@ public record Scenario(
             Chain chain,
             ClientLoad clientLoad,
             long views) {
-        this(seed, powers, faulty, conditions, faults, chain, clientLoad, views, 0, 0);
+        this(seed, powers, faulty, conditions, faults, chain, clientLoad, views, 0, 0, false);
     }
 
     /** Number of validators. */
@@ -112,24 +114,71 @@ public record Scenario(
                 parts.contains(last + 1) ? 0 : conditions.duplication(),
                 parts.contains(last + 2) ? 0 : conditions.straggling());
         return new Scenario(
-                seed, powers, stillFaulty, milder, stillWrong, chain, clientLoad, views, leastMillis, busyMicros);
+                seed,
+                powers,
+                stillFaulty,
+                milder,
+                stillWrong,
+                chain,
+                clientLoad,
+                views,
+                leastMillis,
+                busyMicros,
+                doppelgangerCheck);
     }
 
     /** This scenario with another number of views before the network heals. */
     public Scenario withViews(long count) {
         return new Scenario(
-                seed, powers, faulty, conditions, faults, chain, clientLoad, count, leastMillis, busyMicros);
+                seed,
+                powers,
+                faulty,
+                conditions,
+                faults,
+                chain,
+                clientLoad,
+                count,
+                leastMillis,
+                busyMicros,
+                doppelgangerCheck);
     }
 
     /** This scenario with nodes that are busy for up to so many microseconds per step. */
     public Scenario withBusyNodes(long micros) {
-        return new Scenario(seed, powers, faulty, conditions, faults, chain, clientLoad, views, leastMillis, micros);
+        return new Scenario(
+                seed,
+                powers,
+                faulty,
+                conditions,
+                faults,
+                chain,
+                clientLoad,
+                views,
+                leastMillis,
+                micros,
+                doppelgangerCheck);
     }
 
     /** This scenario with validators that sign with another scheme. */
     public Scenario withScheme(String scheme) {
         Chain signed = new Chain(chain.deltaMillis(), chain.blockIntervalMillis(), chain.epochMillis(), scheme);
         return new Scenario(
-                seed, powers, faulty, conditions, faults, signed, clientLoad, views, leastMillis, busyMicros);
+                seed,
+                powers,
+                faulty,
+                conditions,
+                faults,
+                signed,
+                clientLoad,
+                views,
+                leastMillis,
+                busyMicros,
+                doppelgangerCheck);
+    }
+
+    /** This scenario with validators that listen before their first vote. */
+    public Scenario withDoppelgangerCheck() {
+        return new Scenario(
+                seed, powers, faulty, conditions, faults, chain, clientLoad, views, leastMillis, busyMicros, true);
     }
 }

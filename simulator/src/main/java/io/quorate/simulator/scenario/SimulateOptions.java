@@ -73,7 +73,8 @@ public record SimulateOptions(
                 ClientLoad.LESSON,
                 rounds + 1,
                 faults.stream().mapToLong(SimulateOptions::endMillis).max().orElse(0),
-                0);
+                0,
+                false);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.node.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -20,7 +21,10 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +36,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HostilePeerTest {
+    private static final NetworkConfig.Limits USUAL = NetworkConfig.Limits.defaults();
     private static final Message REQUEST = new Message.BlockRequest(new BlockId(Sha256.hash(new byte[] {7})));
     private static final Message BULK = new Message.TransactionsMessage(Optional.empty(), List.of());
     private static final Duration LONG = Duration.ofSeconds(20);
@@ -87,16 +92,7 @@ class HostilePeerTest {
 
     @Test
     void connectionsInTheHandshakeAreLimitedAndKeepNobodyOut() throws IOException {
-        NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
-        NetworkConfig.Limits few = new NetworkConfig.Limits(
-                usual.inbound(),
-                usual.outbound(),
-                3,
-                usual.votesBytes(),
-                usual.proposalsBytes(),
-                usual.bulkBytes(),
-                usual.queuedMessages(),
-                usual.eventLoops());
+        NetworkConfig.Limits few = limits(USUAL.outbound(), 3);
         List<Socket> sockets = new ArrayList<>();
         NetworkConfig.Times patient = TestPeer.timeouts(Duration.ofHours(1), LONG);
         try (TestPeer alice = TestPeer.start(1, config -> config.withLimits(few).withTimes(patient))) {
@@ -114,6 +110,46 @@ class HostilePeerTest {
             for (Socket socket : sockets) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    void strangersCannotTakeTheHandshakeSlotOfAValidatorsAddress() throws IOException {
+        Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
+        InetAddress strangers = InetAddress.getByName("127.0.0.2");
+        assumeTrue(NetworkInterface.getByName("lo") != null, "only Linux has more than one loopback address");
+        NetworkConfig.Times patient = TestPeer.timeouts(Duration.ofHours(1), LONG);
+        try (TestPeer alice = TestPeer.start(
+                        1,
+                        config -> config.withLimits(limits(USUAL.outbound(), 1)).withTimes(patient));
+                TestPeer bob = TestPeer.start(TestPeer.identity(2, validator), TestPeer.config(TestPeer.freePort()));
+                RawPeer sender = new RawPeer(3, alice.socket()).handshake()) {
+            alice.network().validators(Set.of(validator.publicKey()));
+            sender.send(
+                    FrameKind.PEERS,
+                    PeerRecord.encode(
+                            List.of(PeerRecord.sign(TestPeer.identity(2, validator), 1, List.of(bob.address())))));
+            alice.awaitConnected(bob);
+
+            try (Socket slow = connect(alice);
+                    Socket first = new Socket(slow.getInetAddress(), slow.getPort(), strangers, 0);
+                    Socket second = new Socket(slow.getInetAddress(), slow.getPort(), strangers, 0)) {
+                // One stranger replaces the other, in whichever order their threads take them.
+                alice.awaitThat(() -> isClosed(first) || isClosed(second));
+                assertThat(isClosed(slow)).isFalse();
+                alice.awaitThat(() -> alice.network().handshakes() == 2);
+            }
+        }
+    }
+
+    private static boolean isClosed(Socket socket) {
+        try {
+            socket.setSoTimeout(1);
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
+        } catch (IOException e) {
+            return true;
         }
     }
 
@@ -174,16 +210,7 @@ class HostilePeerTest {
      */
     @Test
     void aValidatorIsDialledAlthoughManyStrangersAreKnown() throws IOException {
-        NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
-        NetworkConfig.Limits few = new NetworkConfig.Limits(
-                usual.inbound(),
-                3,
-                usual.handshakes(),
-                usual.votesBytes(),
-                usual.proposalsBytes(),
-                usual.bulkBytes(),
-                usual.queuedMessages(),
-                usual.eventLoops());
+        NetworkConfig.Limits few = limits(3, USUAL.handshakes());
         Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
         int port = TestPeer.freePort();
         List<TestPeer> strangers = new ArrayList<>();
@@ -212,6 +239,18 @@ class HostilePeerTest {
         } finally {
             strangers.forEach(TestPeer::close);
         }
+    }
+
+    private static NetworkConfig.Limits limits(int outbound, int handshakes) {
+        return new NetworkConfig.Limits(
+                USUAL.inbound(),
+                outbound,
+                handshakes,
+                USUAL.votesBytes(),
+                USUAL.proposalsBytes(),
+                USUAL.bulkBytes(),
+                USUAL.queuedMessages(),
+                USUAL.eventLoops());
     }
 
     private static long dialled(TestPeer peer) {

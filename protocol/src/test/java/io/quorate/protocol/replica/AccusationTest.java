@@ -391,6 +391,15 @@ class AccusationTest {
         assertThat(solo.journalled(SigningJournal.Entry.Stored.class)).isZero();
     }
 
+    /** The limit is checked on the header, so a header must not understate its body. */
+    @Test
+    void aBodyWithMoreOperationsThanItsHeaderStatesDoesNotMatchIt() {
+        List<Transaction> body = List.of(transaction(true));
+
+        assertThat(TestChain.holding(red, body, 1, 1).bodyMatchesHeader()).isTrue();
+        assertThat(TestChain.holding(red, body, 1, 0).bodyMatchesHeader()).isFalse();
+    }
+
     @Test
     void anInvalidProposalForALaterViewIsReportedOnceThatViewIsEntered() {
         for (boolean overLimits : List.of(true, false)) {

@@ -146,20 +146,23 @@ final class Solo implements Network {
      * finalized round.
      */
     Solo answerHistory(int responder, Round finalized, Subject... held) {
+        List<Vote> votes =
+                Arrays.stream(held).map(subject -> chain.vote(self, subject)).toList();
+        return answerHistory(responder, responder, finalized, votes);
+    }
+
+    /** The same with any votes, and signed and sent by {@code signer} in the name of {@code responder}. */
+    Solo answerHistory(int responder, int signer, Round finalized, List<Vote> votes) {
         List<Message.HistoryRequest> asked = sent(Message.HistoryRequest.class);
         if (asked.isEmpty()) {
             return this;
         }
         HistoryAnswer answer = new HistoryAnswer(
-                asked.get(asked.size() - 1).query(),
-                TestChain.signer(responder).publicKey(),
-                finalized,
-                true,
-                Arrays.stream(held).map(subject -> chain.vote(self, subject)).toList());
+                asked.get(asked.size() - 1).query(), TestChain.signer(responder).publicKey(), finalized, true, votes);
         return from(
-                responder,
+                signer,
                 new Message.HistoryResponse(
-                        answer, TestChain.signer(responder).sign(SigningBytes.of(chain.genesis.chain(), answer))));
+                        answer, TestChain.signer(signer).sign(SigningBytes.of(chain.genesis.chain(), answer))));
     }
 
     /** Kills the replica, and starts it again with the contents of its disk. */

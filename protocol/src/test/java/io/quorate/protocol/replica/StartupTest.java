@@ -102,6 +102,26 @@ class StartupTest {
         assertThat(solo.cast()).containsOnly(notarizes(1, 0, block));
     }
 
+    /** A liar must not put a vote into the journal, which would keep this validator from casting its own. */
+    @Test
+    void anAnswerWithAForgeryIsIgnoredAndItsSenderPenalized() {
+        Solo solo = asking();
+        int liar = other(solo, 1);
+        Vote own = chain.vote(solo.self, nullifies(1));
+        Vote foreign = chain.vote(liar, nullifies(1));
+        Vote forged = new Vote(own.subject(), own.validator(), foreign.signature());
+
+        solo.answerHistory(liar, liar, Round.GENESIS, List.of(forged));
+        solo.answerHistory(liar, liar, Round.GENESIS, List.of(foreign));
+        solo.answerHistory(other(solo, 2), liar, Round.GENESIS, List.of(own));
+
+        assertThat(solo.faults).hasSize(3);
+        assertThat(solo.journalled(SigningJournal.Entry.Signed.class)).isZero();
+        solo.answerHistory(other(solo, 3), Round.GENESIS);
+        ticks(solo, 100);
+        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+    }
+
     /**
      * The responder may have dropped votes up to its finalized round. Nothing there may be signed, so this replica
      * must reach that round first.
@@ -137,6 +157,18 @@ class StartupTest {
 
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
         assertThat(solo.cast()).doesNotContain(notarizes(2, 0, chain.block(chain.root, 2, 900)));
+    }
+
+    @Test
+    void anOldVoteThatALiarKeptBackDoesNotSilence() {
+        Solo solo = asking();
+        solo.othersAnswer = true;
+        solo.restart();
+        solo.clock = solo.clock.plus(Duration.ofSeconds(60));
+
+        solo.votes(notarizes(1, 0, block), solo.self).propose(block, 1, 0).fire(Timer.Tick.class);
+
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
     }
 
     @Test
@@ -317,6 +349,18 @@ class StartupTest {
         ask(solo, solo.self, Solo.peer(1), solo.clock.plus(Duration.ofMinutes(1)), Round.GENESIS);
 
         assertThat(solo.sent(Message.HistoryResponse.class)).isEmpty();
+    }
+
+    @Test
+    void silenceOutlastsACompactionOfTheJournal() {
+        Solo solo = new Solo(chain, 0, 2);
+        solo.journal.append(new SigningJournal.Entry.Silenced(round(1).epoch()));
+        solo.journal.sync();
+        solo.start().propose(block, 1, 0).certify(notarizes(1, 0, block), 1, 2, 3);
+        solo.certify(Solo.finalizes(1, 0, block), 1, 2, 3);
+        assertThat(solo.journal.compactions()).isPositive();
+
+        assertThat(state(solo.restart())).isEqualTo(SigningState.SILENCED);
     }
 
     @Test

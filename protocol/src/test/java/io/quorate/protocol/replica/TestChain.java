@@ -161,6 +161,11 @@ final class TestChain {
      * stay those of an empty block. The transaction count is the given one, right or wrong.
      */
     static Block holding(Block empty, List<Transaction> body, int count) {
+        return holding(empty, body, count, Block.operationCount(body));
+    }
+
+    /** The same with any number of operations in the header. */
+    static Block holding(Block empty, List<Transaction> body, int count, int operations) {
         BlockHeader header = empty.header();
         return Block.of(
                 new BlockHeader(
@@ -172,7 +177,7 @@ final class TestChain {
                         header.proposer(),
                         header.time(),
                         count,
-                        Block.operationCount(body),
+                        operations,
                         Block.bodySize(body),
                         MerkleTree.root(body.stream().map(Transaction::bytes).toList()),
                         header.receiptsRoot(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
+import io.quorate.protocol.types.Subject;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -129,6 +130,42 @@ class DuplicateKeyTest {
         assertThat(cluster.votes(forgetful).stream().skip(before))
                 .isNotEmpty()
                 .allMatch(vote -> vote.round().isAfter(stopped));
+    }
+
+    /** Together they have half of the power, but each finds the others with all that they held. */
+    @Test
+    void twoValidatorsThatLoseTheirDisksInTurnAreNotAccused() {
+        Cluster cluster = new Cluster(Cluster.scenario(9, "1..5ms", 0, 3_600_000, 1, 1, 1, 1)).startAll();
+        for (int forgetful = 0; forgetful < 2; forgetful++) {
+            loseDiskInAnOpenView(cluster, forgetful);
+        }
+    }
+
+    @Test
+    void aValidatorBehindASentryLearnsItsVotesThroughIt() {
+        Cluster cluster = new Cluster(Cluster.scenario(9, "1..5ms", 0, 3_600_000, 1, 1, 1, 1));
+        cluster.world.topology().restrictTo(0, 1);
+        loseDiskInAnOpenView(cluster.startAll(), 0);
+    }
+
+    /** Two of four give up a view, which stays open. Then one of them loses its disk, and must get that vote back. */
+    private static void loseDiskInAnOpenView(Cluster cluster, int forgetful) {
+        cluster.runFor(Duration.ofSeconds(5));
+        cluster.stop(2, 3);
+        cluster.runFor(Duration.ofSeconds(10));
+        Subject nullify = Subject.nullify(cluster.replica(forgetful).snapshot().round());
+        assertThat(cluster.votes(forgetful)).contains(nullify);
+        long height = cluster.lowestHeight();
+
+        cluster.stop(forgetful);
+        cluster.node(forgetful).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        cluster.start(forgetful).runFor(Duration.ofSeconds(10));
+        assertThat(signing(cluster, forgetful)).isEqualTo(SigningState.ASKING);
+        assertThat(cluster.node(forgetful).journal().votes()).contains(nullify);
+
+        cluster.start(2).runUntil(Duration.ofMinutes(1), () -> cluster.lowestHeight() > height + 3);
+        cluster.start(3);
+        assertThat(cluster.accusers).isEmpty();
     }
 
     /** It cannot know whether others have joined since. If so, they find it within a minute. */

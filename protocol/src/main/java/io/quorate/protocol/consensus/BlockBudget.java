@@ -12,17 +12,26 @@ import java.util.Optional;
  *
  * <p>The budget is a share of the limits of genesis. It is halved after a full block that took longer than 1.5 Delta or
  * was nullified, and raised by half after a full block that took at most Delta. Under overload, transactions thus wait
- * longer, and few views fail. Other validators do not check this budget.
+ * longer, and few views fail.
+ *
+ * <p>The load of the machines can rise faster than each leader learns. So while views do not become final, each further one
+ * gets a quarter of the budget of the one before. Other validators do not check this budget.
  */
 final class BlockBudget {
     private static final int WHOLE = 1 << 10;
     private static final int LEAST = WHOLE / 16;
     private static final int FIRST = WHOLE / 8;
 
+    /** So many views are open before a leader's own if the last leader is down. */
+    private static final int USUAL_OPEN_VIEWS = 2;
+
+    private static final int MAX_QUARTERINGS = 3;
+
     private final ConsensusConfig config;
     private final Duration slow;
     private final Duration quick;
     private int share = FIRST;
+    private int divisor = 1;
     private Optional<Proposed> awaited = Optional.empty();
 
     /** Why a block has no more transactions. */
@@ -40,24 +49,35 @@ final class BlockBudget {
         this.slow = config.delta().multipliedBy(3).dividedBy(2);
     }
 
+    /** Called before a block is chosen, with the number of views between the last final one and its own. */
+    void follows(long openViews) {
+        long quarterings = Math.max(0, Math.min(MAX_QUARTERINGS, openViews - USUAL_OPEN_VIEWS));
+        divisor = 1 << (2 * quarterings);
+    }
+
+    private int part(int limit) {
+        return (int) ((long) limit * share / WHOLE / divisor);
+    }
+
     /** Maximum number of transactions. */
     int transactions() {
-        return Math.max(1, (int) ((long) config.limits().transactions() * share / WHOLE));
+        return Math.max(1, part(config.limits().transactions()));
     }
 
     /** Maximum number of operations; a single transaction may exceed it. */
     int operations() {
-        return (int) ((long) config.limits().operations() * share / WHOLE);
+        return part(config.limits().operations());
     }
 
     /** Maximum size in bytes; a single transaction may exceed it. */
     int bytes() {
-        return (int) ((long) config.limits().bytes() * share / WHOLE);
+        return part(config.limits().bytes());
     }
 
     /** Called when this replica proposed a block. */
     void proposed(Round round, BlockTime now, End end) {
-        awaited = Optional.of(new Proposed(round, now, end));
+        // A block that was cut says nothing about the whole budget.
+        awaited = Optional.of(new Proposed(round, now, end)).filter(proposed -> divisor == 1);
     }
 
     /** Called for each certificate; adapts the budget if it is for the last proposed block. */

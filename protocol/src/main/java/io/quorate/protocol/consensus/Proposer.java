@@ -110,6 +110,7 @@ final class Proposer {
             boolean urgent) {
         BlockTime time = BlockTime.max(parent.header().time(), now);
         ReadableState state = tree.stateAfter(parent.id());
+        budget.follows(epoch.current().number() - epoch.finalized().number() - 1);
         // consensus.md, Blocks and execution: too many ancestors that are not final
         Choice choice =
                 tree.isLong(parent) ? Choice.NONE : choose(state, time, pending, tree.transactionsAbove(parent.id()));

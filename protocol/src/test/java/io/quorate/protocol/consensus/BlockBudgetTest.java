@@ -109,4 +109,19 @@ class BlockBudgetTest {
         propose(BlockBudget.End.APPLICATION, Outcome.NULLIFIED, 1);
         assertThat(budget.transactions()).isEqualTo(first / 2);
     }
+
+    @Test
+    void blocksShrinkWhileViewsDoNotBecomeFinalAndAreAsBeforeAfterwards() {
+        int usual = budget.bytes();
+        budget.follows(2);
+        assertThat(budget.bytes()).as("one leader may be down").isEqualTo(usual);
+        budget.follows(3);
+        assertThat(budget.bytes()).isEqualTo(usual / 4);
+        budget.follows(1_000);
+        assertThat(budget.bytes()).isEqualTo(usual / 64);
+        proposeFull(Outcome.NOTARIZED, 1);
+
+        budget.follows(0);
+        assertThat(budget.bytes()).isEqualTo(usual);
+    }
 }

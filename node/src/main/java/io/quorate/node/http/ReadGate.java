@@ -3,6 +3,7 @@ package io.quorate.node.http;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Charges another machine for the time that its connection takes of the event loop, and reads no more while it is in
  * debt. No call pays for empty frames, chunks of one byte or refused requests, and they cost the sender nearly nothing.
- * Event loop only.
+ *
+ * <p>A pause does not stop the work for what was read before, and each connection brings some. So while the node sheds load, it
+ * resets the connections of callers in debt if pauses are not enough. Event loop only.
  */
 final class ReadGate extends ChannelDuplexHandler {
     private final WorkBudget budget;
@@ -49,7 +52,12 @@ final class ReadGate extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
-        charge(context, () -> context.fireChannelRead(bytes));
+        if (budget.isOverrun(from)) {
+            ReferenceCountUtil.release(bytes);
+            LingeringClose.closeNow(context.channel());
+        } else {
+            charge(context, () -> context.fireChannelRead(bytes));
+        }
     }
 
     /** Runs a task of a connection at its caller's cost. To write an answer takes longer than to read the request. */
@@ -69,7 +77,9 @@ final class ReadGate extends ChannelDuplexHandler {
 
     private void pauseIfInDebt(ChannelHandlerContext context) {
         long wait = budget.ownWaitNanos(from);
-        if (wait > 0 && pause == null && context.channel().isActive()) {
+        if (wait > 0 && budget.isOverrun(from)) {
+            LingeringClose.closeNow(context.channel());
+        } else if (wait > 0 && pause == null && context.channel().isActive()) {
             pause = context.executor().schedule(() -> resume(context), wait, TimeUnit.NANOSECONDS);
             context.channel().config().setAutoRead(false);
         }

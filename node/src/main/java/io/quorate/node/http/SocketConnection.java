@@ -404,9 +404,10 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         }
     }
 
+    /** Runs a task on the event loop, at the client's cost: it writes, or lets in messages that were read long ago. */
     private boolean run(Runnable task) {
         try {
-            channel.eventLoop().execute(task);
+            channel.eventLoop().execute(() -> ReadGate.charged(channel, task));
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("task dropped: the server is closing");

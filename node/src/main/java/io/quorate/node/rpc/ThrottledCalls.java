@@ -31,7 +31,8 @@ public final class ThrottledCalls {
      * @param refuse runs instead of the call if the queue is full, too many calls are delayed, or the delay would be long
      */
     public void run(Origin from, Runnable call, Runnable refuse) {
-        run(budget.nanos() + MAX_DELAY.toNanos(), from, call, refuse);
+        // A refusal is work too, and a client can have any number of them.
+        run(budget.nanos() + MAX_DELAY.toNanos(), from, call, () -> budget.run(from, 1, refuse));
     }
 
     private void run(long deadline, Origin from, Runnable call, Runnable refuse) {

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 /** Here each read takes a second, and leaves its sender with a wait of a second. */
 class ReadGateTest {
     private long cpuNanos;
-    private final WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos));
+    private int shedding = 1;
+    private final WorkBudget budget =
+            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpuNanos), () -> shedding);
 
     private EmbeddedChannel connect(String from) {
         EmbeddedChannel channel = EmbeddedChannel.builder()
@@ -57,5 +59,23 @@ class ReadGateTest {
         assertThat(readsAfterASecond(channel)).isFalse();
         ReadGate.want(channel, true);
         assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void whileTheNodeShedsLoadCallersInDebtLoseTheirConnectionsIfPausesAreNotEnough() {
+        EmbeddedChannel first = connect("greedy");
+        EmbeddedChannel second = connect("greedy");
+        shedding = 4;
+
+        first.writeInbound("bytes");
+        assertThat(first.isOpen()).as("a pause may be enough").isTrue();
+        ReadGate.charged(first, () -> cpuNanos += TimeUnit.SECONDS.toNanos(1));
+        assertThat(first.isOpen()).isFalse();
+
+        long spent = cpuNanos;
+        second.pipeline().fireChannelRead("bytes");
+        assertThat(second.isOpen()).isFalse();
+        assertThat(cpuNanos).isEqualTo(spent);
+        assertThat(connect("modest").isOpen()).isTrue();
     }
 }

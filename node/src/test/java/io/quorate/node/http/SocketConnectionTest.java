@@ -16,10 +16,13 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
+import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link SocketConnection} in simulated time: operations.md, HTTP. */
@@ -138,6 +142,21 @@ class SocketConnectionTest {
 
         peers.forEach(peer -> peer.pass(Duration.ofMinutes(1)));
         assertThat(peers).noneMatch(Peer::isOpen);
+    }
+
+    /** Here each task takes a second. */
+    @Test
+    void aClientPaysForTheWorkAfterItsMessagesWereRead() {
+        AtomicLong cpu = new AtomicLong();
+        WorkBudget time =
+                new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpu.addAndGet(1_000_000_000)));
+        Peer peer = new Peer(true);
+        peer.channel.pipeline().addFirst(new ReadGate(time, Origin.named("greedy"), 1));
+
+        peer.connection.done(0);
+        peer.channel.runPendingTasks();
+
+        assertThat(peer.channel.config().isAutoRead()).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quorate.node.transport.WorkBudget;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ThrottledCallsTest {
@@ -42,5 +43,18 @@ class ThrottledCallsTest {
 
             assertThat(outcome.join()).isEqualTo("refused");
         }
+    }
+
+    @Test
+    void aClientPaysForARefusal() {
+        AtomicLong cpu = new AtomicLong();
+        WorkBudget budget = new WorkBudget(new Clocks(InstantSource.system(), () -> 0, cpu::get));
+        Origin stranger = Origin.named("stranger");
+        Workers stopped = new Workers(1, 10);
+        stopped.close();
+
+        new ThrottledCalls(stopped, budget).run(stranger, () -> {}, () -> cpu.addAndGet(1_000_000_000));
+
+        assertThat(budget.waitNanos(stranger)).isPositive();
     }
 }

@@ -41,7 +41,8 @@ final class BlockBudget {
         APPLICATION
     }
 
-    private record Proposed(Round round, BlockTime at, End end) {}
+    /** @param cut whether it had only a part of the budget, so that its success says nothing about the whole */
+    private record Proposed(Round round, BlockTime at, End end, boolean cut) {}
 
     BlockBudget(ConsensusConfig config) {
         this.config = config;
@@ -76,8 +77,7 @@ final class BlockBudget {
 
     /** Called when this replica proposed a block. */
     void proposed(Round round, BlockTime now, End end) {
-        // A block that was cut says nothing about the whole budget.
-        awaited = Optional.of(new Proposed(round, now, end)).filter(proposed -> divisor == 1);
+        awaited = Optional.of(new Proposed(round, now, end, divisor > 1));
     }
 
     /** Called for each certificate; adapts the budget if it is for the last proposed block. */
@@ -93,7 +93,9 @@ final class BlockBudget {
         long took = now.millis() - own.get().at().millis();
         if (certificate.kind() == VoteKind.NULLIFY || took > slow.toMillis()) {
             share = Math.max(LEAST, share / 2);
-        } else if (took <= quick.toMillis() && own.get().end() == End.BUDGET) {
+        } else if (took <= quick.toMillis()
+                && own.get().end() == End.BUDGET
+                && !own.get().cut()) {
             share = Math.min(WHOLE, share + share / 2);
         }
     }

@@ -124,4 +124,14 @@ class BlockBudgetTest {
         budget.follows(0);
         assertThat(budget.bytes()).isEqualTo(usual);
     }
+
+    @Test
+    void aShrunkBlockThatFailsHalvesTheBudget() {
+        int usual = budget.bytes();
+        budget.follows(3);
+        proposeFull(Outcome.NULLIFIED, 1);
+
+        budget.follows(0);
+        assertThat(budget.bytes()).isEqualTo(usual / 2);
+    }
 }

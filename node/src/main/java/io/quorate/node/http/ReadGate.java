@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * debt. No call pays for empty frames, chunks of one byte or refused requests, and they cost the sender nearly nothing.
  *
  * <p>A pause does not stop the work for what was read before, and each connection brings some. So while the node sheds load, it
- * resets the connections of callers in debt if pauses are not enough. Event loop only.
+ * resets the connections of callers deep in debt if pauses are not enough. Event loop only.
  */
 final class ReadGate extends ChannelDuplexHandler {
     private final WorkBudget budget;

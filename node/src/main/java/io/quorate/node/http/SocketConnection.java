@@ -404,10 +404,18 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         }
     }
 
-    /** Runs a task on the event loop, at the client's cost: it writes, or lets in messages that were read long ago. */
+    /** A client pays for its answers, and for messages that were read long ago. A pause would not slow its subscriptions. */
+    private void charged(Runnable task) {
+        if (inFlight > 0) {
+            ReadGate.charged(channel, task);
+        } else {
+            task.run();
+        }
+    }
+
     private boolean run(Runnable task) {
         try {
-            channel.eventLoop().execute(() -> ReadGate.charged(channel, task));
+            channel.eventLoop().execute(() -> charged(task));
             return true;
         } catch (RejectedExecutionException e) {
             LOG.debug("task dropped: the server is closing");

@@ -32,6 +32,8 @@ public final class LateBlocks implements Observer {
     private final LongSupplier millis;
     private volatile long dueAt;
     private volatile boolean lags;
+    /** Old blocks are usual after a start. A node that shed load for them would be slow when it becomes ready. */
+    private boolean hasCaughtUp;
 
     /**
      * Creates an observer.
@@ -68,6 +70,8 @@ public final class LateBlocks implements Observer {
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         dueAt = nanos.getAsLong() + intervalNanos;
-        lags = millis.getAsLong() - block.header().time().millis() > MAX_AGE_MILLIS;
+        boolean old = millis.getAsLong() - block.header().time().millis() > MAX_AGE_MILLIS;
+        hasCaughtUp |= !old;
+        lags = old && hasCaughtUp;
     }
 }

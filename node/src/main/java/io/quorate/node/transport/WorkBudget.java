@@ -25,7 +25,7 @@ public final class WorkBudget {
     /** Each new client has a burst of its own. So all other machines also wait while their common debt exceeds this. */
     private static final long COMMON_BURST_NANOS = 3 * BURST_NANOS;
 
-    /** Clients that wait as they are told do not get this far into common debt. */
+    /** A debt that a few short calls do not reach, and that all clients together reach only if delays fail. */
     private static final long OVERRUN_NANOS = 10 * BURST_NANOS;
 
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */
@@ -93,9 +93,9 @@ public final class WorkBudget {
         return ownWaitNanos(from) > 0 && factor > 1 && paidOffAt.containsKey(from) && !from.equals(Origin.LOOPBACK);
     }
 
-    /** Whether this client is shed, and delays have not kept all other machines together near their share. */
+    /** Whether this client is shed and deep in debt, and delays have not kept all other machines together near their share. */
     public synchronized boolean isOverrun(Origin from) {
-        return isShed(from) && remotePaidOffAt - nanos() > OVERRUN_NANOS;
+        return isShed(from) && ownWaitNanos(from) > OVERRUN_NANOS && remotePaidOffAt - nanos() > OVERRUN_NANOS;
     }
 
     /** Debts shrink as the shares grow back. Else a stall of seconds would delay clients for minutes. */

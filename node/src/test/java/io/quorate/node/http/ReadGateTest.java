@@ -76,6 +76,10 @@ class ReadGateTest {
         second.pipeline().fireChannelRead("bytes");
         assertThat(second.isOpen()).isFalse();
         assertThat(cpuNanos).isEqualTo(spent);
-        assertThat(connect("modest").isOpen()).isTrue();
+
+        EmbeddedChannel modest = connect("modest");
+        ReadGate.charged(modest, () -> cpuNanos += TimeUnit.MILLISECONDS.toNanos(200));
+        assertThat(modest.config().isAutoRead()).isFalse();
+        assertThat(modest.isOpen()).as("a small debt costs only a pause").isTrue();
     }
 }

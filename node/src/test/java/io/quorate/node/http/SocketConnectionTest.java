@@ -146,16 +146,20 @@ class SocketConnectionTest {
 
     /** Here each task takes a second. */
     @Test
-    void aClientPaysForTheWorkAfterItsMessagesWereRead() {
+    void aClientPaysForItsAnswers() {
         AtomicLong cpu = new AtomicLong();
         WorkBudget time =
                 new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> cpu.addAndGet(1_000_000_000)));
         Peer peer = new Peer(true);
-        peer.channel.pipeline().addFirst(new ReadGate(time, Origin.named("greedy"), 1));
+        peer.channel.pipeline().addLast(new ReadGate(time, Origin.named("greedy"), 1));
 
-        peer.connection.done(0);
-        peer.channel.runPendingTasks();
+        peer.send(10);
+        assertThat(peer.channel.config().isAutoRead())
+                .as("an event of a subscription")
+                .isTrue();
 
+        peer.channel.writeInbound(new TextWebSocketFrame(""));
+        peer.send(10);
         assertThat(peer.channel.config().isAutoRead()).isFalse();
     }
 

@@ -60,12 +60,21 @@ class LateBlocksTest {
     /** A starved node can apply a block every moment, and still fall further and further behind. */
     @Test
     void blocksAreLateWhileTheyAreOldOnArrival() {
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
         millis += 3_001;
         blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
         assertThat(blocks.isLate()).isTrue();
 
         millis -= 1;
         blocks.finalized(Round.of(1, 2), EmptyBlocks.at(2), List.of(), List.of(), Optional.empty());
+        assertThat(blocks.isLate()).isFalse();
+    }
+
+    @Test
+    void oldBlocksAfterAStartAreNotLate() {
+        millis += 60_000;
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+
         assertThat(blocks.isLate()).isFalse();
     }
 }

@@ -197,6 +197,26 @@ class TransactionForwardingTest {
                 .isEmpty();
     }
 
+    /** A leader begins with an eighth of the 5,000 transactions that genesis allows. */
+    @Test
+    void afterThreeFailedViewsALeaderProposesAQuarterOfItsBudget() {
+        Solo solo = new Solo(chain, chain.leader(4)).start();
+        for (int number = 0; number < 200; number++) {
+            submit(solo, number);
+        }
+
+        int[] others = IntStream.range(0, chain.set.size())
+                .filter(other -> other != solo.self)
+                .toArray();
+        for (int view = 1; view <= 3; view++) {
+            solo.certify(Solo.nullifies(view), others);
+        }
+
+        Block proposed =
+                solo.sent(Message.ProposalMessage.class).get(0).proposal().block();
+        assertThat(proposed.transactions()).hasSize(5_000 / 8 / 4);
+    }
+
     @Test
     void aPendingTransactionStartsTheViewsTimersOnce() {
         Solo solo = new Solo(chain, follower).start();

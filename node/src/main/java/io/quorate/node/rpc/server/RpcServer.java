@@ -144,7 +144,7 @@ public final class RpcServer implements AutoCloseable {
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
         RpcError error =
                 RpcError.of(ErrorCode.OVERLOADED, "the node has more calls than it can serve: try again later");
-        // A client in debt gets any number of refusals, so they must be cheap: a batch of 200 bytes would get 100 errors.
+        // No debt stops refusals, so they must be cheap: a batch of 200 bytes would get 100 errors.
         return body.length <= SMALL_BODY && body.length > 0 && body[0] == '{'
                 ? rpc.refuse(body, error)
                 : JsonRpc.refuseUnread(error);

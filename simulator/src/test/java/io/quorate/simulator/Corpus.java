@@ -14,7 +14,7 @@ public final class Corpus {
     private static final int SMALL_RANGE = 60;
 
     /**
-     * Further seeds outside the range. They reveal timeouts that don't grow, certificates that aren't relayed, a
+     * Further seeds outside the range. They reveal timeouts that don't grow, things that aren't fetched, a
      * journal that is cut too early and a restart that drops messages of the next epoch, and include a network four
      * times slower than Delta.
      */

@@ -53,6 +53,7 @@ final class Clients {
     private final KeyValueHistory history = new KeyValueHistory();
     private final Deque<Transaction> recent = new ArrayDeque<>();
     private final Map<TransactionId, Transaction> markers = new TreeMap<>();
+    private final Map<Integer, Transaction> markerOfNode = new TreeMap<>();
     private final VotingClients votingClients;
     private final StoreReader storeReader;
     private Round latestLeaderRound = Round.GENESIS;
@@ -185,6 +186,7 @@ final class Clients {
         for (SimulatedNode node : machines) {
             Transaction mark = transaction(valueSender, put("mark", Integer.toString(node.number())));
             markers.put(mark.id(), mark);
+            markerOfNode.put(node.number(), mark);
             given.add(mark.id());
             submit(mark, node);
         }
@@ -265,6 +267,13 @@ final class Clients {
         if (!block.transactions().isEmpty()) {
             storeClients.forEach(client -> client.finalized(node, receipts));
         }
+    }
+
+    /** A node that stops forgets its mempool, so its client submits the marker again. */
+    void stoppedForNewKey(SimulatedNode node) {
+        Optional.ofNullable(markerOfNode.get(node.number()))
+                .filter(mark -> !world.checker().isFinal(mark.id()))
+                .ifPresent(mark -> retry(mark, node));
     }
 
     void answered(SimulatedNode node, TransactionId transaction, Optional<Application.Refusal> refusal) {

@@ -591,7 +591,10 @@ final class SimulatedNode {
             // After a move to another disk, the journal may have votes of epochs that the node has yet to reach.
             checkVotesSentAgain(running);
             if (isReplaced()) {
-                after(0, () -> kill(false, KEY_CHANGE, "is stopped for its new key"));
+                after(0, () -> {
+                    kill(false, KEY_CHANGE, "is stopped for its new key");
+                    world.clients().stoppedForNewKey(this);
+                });
             }
         }
         if (begun) {

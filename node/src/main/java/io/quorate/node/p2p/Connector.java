@@ -145,7 +145,7 @@ final class Connector implements AutoCloseable {
                         book,
                         dialer::wake,
                         System::nanoTime),
-                new BulkBudget(BulkBudget.BYTES),
+                new SendBudget(SendBudget.BYTES),
                 new PartialMessages(System::nanoTime),
                 penalties,
                 dialer::wake);

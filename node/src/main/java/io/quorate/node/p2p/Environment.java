@@ -28,7 +28,7 @@ record Environment(
         PeerTable peerTable,
         Reputation reputation,
         PeerExchange peerExchange,
-        BulkBudget bulk,
+        SendBudget sendBudget,
         PartialMessages partial,
         Penalties penalties,
         Runnable redial) {

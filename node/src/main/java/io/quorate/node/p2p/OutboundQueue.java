@@ -39,7 +39,11 @@ final class OutboundQueue {
         private final MessageKind kind;
         private final byte[] bytes;
 
-        private Queued(MessageKind kind, byte[] bytes) {
+        /** The bytes that it has taken from the shared budget. */
+        private final int charge;
+
+        private Queued(MessageKind kind, byte[] bytes, int charge) {
+            this.charge = charge;
             this.kind = kind;
             this.bytes = bytes;
         }
@@ -75,37 +79,23 @@ final class OutboundQueue {
             bytes.addAndGet(-size);
             return false;
         }
-
-        private boolean dropOldest() {
-            Queued oldest = queue.poll();
-            if (oldest == null) {
-                return false;
-            }
-            release(oldest);
-            return true;
-        }
-
-        private void release(Queued message) {
-            bytes.addAndGet(-message.bytes.length);
-            count.decrementAndGet();
-        }
     }
 
     private final QueueLane votes;
     private final QueueLane proposals;
     private final QueueLane bulk;
     private final AtomicLong dropped = new AtomicLong();
-    private final BulkBudget budget;
+    private final SendBudget budget;
     private final BooleanSupplier stranger;
     private volatile boolean closed;
 
     /**
      * Creates an empty queue.
      *
-     * @param budget shared by the bulk lanes of all peers
+     * @param budget shared by the bulk lanes of all peers, and by the other lanes of strangers
      * @param stranger whether the peer is currently neither a validator nor reserved, and gets little of the budget
      */
-    OutboundQueue(NetworkConfig.Limits limits, BulkBudget budget, BooleanSupplier stranger) {
+    OutboundQueue(NetworkConfig.Limits limits, SendBudget budget, BooleanSupplier stranger) {
         this.budget = budget;
         this.stranger = stranger;
         this.votes = new QueueLane(limits.votesBytes(), limits.queuedMessages());
@@ -115,20 +105,19 @@ final class OutboundQueue {
 
     /** Adds a message. Any thread. */
     Offer offer(MessageKind kind, byte[] bytes) {
-        Queued message = new Queued(kind, bytes);
         return switch (Priority.of(kind)) {
-            case VOTES -> tryAdd(votes, message) ? Offer.TAKEN : Offer.OVERFLOW;
+            case VOTES -> tryAdd(votes, kind, bytes) ? Offer.TAKEN : Offer.OVERFLOW;
             case PROPOSALS -> {
-                while (!tryAdd(proposals, message)) {
+                while (!tryAdd(proposals, kind, bytes)) {
                     dropped.incrementAndGet();
-                    if (!proposals.dropOldest()) {
+                    if (!dropOldest(proposals)) {
                         yield Offer.DROPPED; // the only message left is being sent
                     }
                 }
                 yield Offer.TAKEN;
             }
             case BULK -> {
-                if (tryAddBulk(message)) {
+                if (tryAdd(bulk, kind, bytes)) {
                     yield Offer.TAKEN;
                 }
                 dropped.incrementAndGet();
@@ -137,42 +126,40 @@ final class OutboundQueue {
         };
     }
 
-    /**
-     * Adds a message to a lane, which has a lower limit for strangers: many of them that do not read must not exhaust
-     * the memory.
-     */
-    private boolean tryAdd(QueueLane lane, Queued message) {
-        boolean aboveStrangerLimit = lane.bytes.get() + message.bytes.length > BulkBudget.STRANGER_BYTES;
-        return lane.tryAdd(
-                message,
-                aboveStrangerLimit && stranger.getAsBoolean()
-                        ? Math.min(lane.maxBytes, BulkBudget.STRANGER_BYTES)
-                        : lane.maxBytes);
-    }
-
-    private boolean tryAddBulk(Queued message) {
-        int size = message.bytes.length;
-        if (!budget.tryTake(size, stranger.getAsBoolean())) {
+    /** Adds a message to a lane. Strangers have lower limits: many of them that do not read must not exhaust the memory. */
+    private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
+        long queued = lane.bytes.get();
+        boolean free = lane != bulk && (queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES);
+        boolean limited = !free && stranger.getAsBoolean();
+        int charge = limited || lane == bulk ? bytes.length : 0;
+        if (charge > 0 && !budget.tryTake(charge, limited)) {
             return false;
         }
-        if (!tryAdd(bulk, message)) {
-            budget.release(size);
+        long limit = limited ? Math.min(lane.maxBytes, SendBudget.STRANGER_BYTES) : lane.maxBytes;
+        if (!lane.tryAdd(new Queued(kind, bytes, charge), limit)) {
+            budget.release(charge);
             return false;
         }
         if (closed) {
             // close() may have missed this message: every late addition removes one message.
-            Queued late = bulk.queue.poll();
-            if (late != null) {
-                release(bulk, late);
-            }
+            dropOldest(lane);
         }
         return true;
     }
 
+    private boolean dropOldest(QueueLane lane) {
+        Queued oldest = lane.queue.poll();
+        if (oldest != null) {
+            release(lane, oldest);
+        }
+        return oldest != null;
+    }
+
     private void release(QueueLane lane, Queued message) {
-        lane.release(message);
-        if (lane == bulk) {
-            budget.release(message.bytes.length);
+        lane.bytes.addAndGet(-message.bytes.length);
+        lane.count.decrementAndGet();
+        if (message.charge > 0) {
+            budget.release(message.charge);
         }
     }
 
@@ -180,7 +167,7 @@ final class OutboundQueue {
     Optional<Outgoing> next(ByteBufAllocator allocator) {
         Queued vote = votes.queue.poll();
         if (vote != null) {
-            votes.release(vote);
+            release(votes, vote);
             return Optional.of(new Outgoing(vote.kind, Frame.encode(allocator, FrameKind.MESSAGE, vote.bytes)));
         }
         Optional<Outgoing> chunk = nextChunk(proposals, Priority.PROPOSALS, allocator);

@@ -98,7 +98,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.inbound = inbound;
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
-        this.queue = new OutboundQueue(environment.config().limits(), environment.bulk(), this::isStranger);
+        this.queue = new OutboundQueue(environment.config().limits(), environment.sendBudget(), this::isStranger);
         this.messages = new MessageReader(
                 environment.codec(),
                 environment.traffic(),

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class OutboundQueueTest {
     private static final int LANE_BYTES = 200_000;
 
-    private final BulkBudget budget = new BulkBudget(10 * LANE_BYTES);
+    private final SendBudget budget = new SendBudget(10 * LANE_BYTES);
     private final OutboundQueue queue = new OutboundQueue(
             new NetworkConfig.Limits(1, 1, 1, LANE_BYTES, LANE_BYTES, LANE_BYTES, 100, 1), budget, () -> false);
 
@@ -99,13 +99,13 @@ class OutboundQueueTest {
             assertThat(stranger.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 500_000)))
                     .isEqualTo(Offer.TAKEN);
         }
-        assertThat(stranger.bytes()).isLessThanOrEqualTo(BulkBudget.STRANGER_BYTES);
+        assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.STRANGER_BYTES);
     }
 
     @Test
-    void strangersUseAtMostHalfOfTheBulkBudget() {
+    void strangersUseAtMostHalfOfTheSendBudget() {
         NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
-        BulkBudget shared = new BulkBudget(BulkBudget.BYTES);
+        SendBudget shared = new SendBudget(SendBudget.BYTES);
         byte[] block = message(MessageKind.DELIVER, 500_000);
         List<OutboundQueue> strangers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
@@ -114,9 +114,9 @@ class OutboundQueueTest {
             for (int sent = 0; sent < 50; sent++) {
                 stranger.offer(MessageKind.DELIVER, block);
             }
-            assertThat(stranger.bytes()).isLessThanOrEqualTo(BulkBudget.STRANGER_BYTES);
+            assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.STRANGER_BYTES);
         }
-        assertThat(shared.used()).isPositive().isLessThanOrEqualTo(BulkBudget.BYTES / 2);
+        assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
 
         OutboundQueue validator = new OutboundQueue(usual, shared, () -> false);
         for (int sent = 0; sent < 20; sent++) {
@@ -126,6 +126,35 @@ class OutboundQueueTest {
         strangers.forEach(OutboundQueue::close);
         strangers.forEach(stranger -> stranger.offer(MessageKind.DELIVER, block));
         assertThat(shared.used()).isEqualTo(validator.bytes());
+    }
+
+    @Test
+    void theVotesAndProposalsForAllStrangersShareOneBudget() {
+        SendBudget shared = new SendBudget(SendBudget.BYTES);
+        byte[] proposal = message(MessageKind.PROPOSE, 500_000);
+        byte[] certificate = message(MessageKind.CERTIFY, 10_000);
+        List<OutboundQueue> strangers = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
+            strangers.add(stranger);
+            for (int sent = 0; sent < 200; sent++) {
+                stranger.offer(MessageKind.PROPOSE, proposal);
+                stranger.offer(MessageKind.CERTIFY, certificate);
+            }
+        }
+        assertThat(strangers.stream().mapToLong(OutboundQueue::bytes).sum())
+                .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50 * 2 * SendBudget.FREE_BYTES);
+
+        OutboundQueue follower = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
+        assertThat(follower.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 1 << 20)))
+                .isEqualTo(Offer.TAKEN);
+        for (int sent = 0; sent < 50; sent++) {
+            assertThat(follower.offer(MessageKind.CERTIFY, certificate)).isEqualTo(Offer.TAKEN);
+        }
+
+        strangers.forEach(OutboundQueue::close);
+        strangers.forEach(stranger -> stranger.offer(MessageKind.PROPOSE, proposal));
+        assertThat(shared.used()).isZero();
     }
 
     @Test

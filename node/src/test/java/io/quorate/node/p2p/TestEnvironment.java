@@ -42,7 +42,7 @@ final class TestEnvironment {
                         config.times().banLongest()),
                 new PeerExchange(
                         new OwnRecord(own, listen, List.of(), config.reservedOnly()), book, () -> {}, System::nanoTime),
-                new BulkBudget(BulkBudget.BYTES),
+                new SendBudget(SendBudget.BYTES),
                 new PartialMessages(System::nanoTime),
                 (peer, peerFault, reason) -> {},
                 () -> {});

@@ -127,7 +127,8 @@ public interface Application {
         /** Estimated memory of a field without its characters. */
         private static final long FIELD_BYTES = 96;
 
-        long footprint() {
+        /** Estimated memory use, in bytes. */
+        public long footprint() {
             return FIELD_BYTES
                     + fields.values().stream()
                             .mapToLong(value -> FIELD_BYTES + value.length())

@@ -2,14 +2,12 @@ package io.quorate.node.rpc.feed;
 
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
-import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;
 import io.quorate.protocol.types.Height;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     private static final int BLOCKS_PER_TURN = 64;
-    private static final int CACHED_BLOCKS = 8;
     private static final int POLICY_VIOLATION = 1008;
     private static final int GOING_AWAY = 1001;
     private static final int INTERNAL_ERROR = 1011;
@@ -52,7 +49,7 @@ public final class Feed implements AutoCloseable {
     private final SlotPool slots;
     private final Set<Subscriber> subscribers = ConcurrentHashMap.newKeySet();
     /** Cache of the newest blocks, which most subscribers need at the same time. Used by the feed's thread only. */
-    private final Map<Long, FinalBlock> recent = BoundedMap.ofLastUsed(CACHED_BLOCKS);
+    private final BlockCache recent = new BlockCache();
 
     /**
      * Creates the feed of a node's final blocks.
@@ -184,7 +181,7 @@ public final class Feed implements AutoCloseable {
         long durable = node.durable().number();
         // A client over its budget gets only the newest blocks. The regular turns resume the rest later.
         long wait = budget.waitNanos(subscriber.from());
-        long from = wait == 0 ? 0 : durable + 1 - (wait < DEEP_DEBT_NANOS ? CACHED_BLOCKS : 0);
+        long from = wait == 0 ? 0 : durable + 1 - (wait < DEEP_DEBT_NANOS ? BlockCache.BLOCKS : 0);
         int blocks = 0;
         for (Subscription subscription : subscriber.rotated()) {
             while (subscription.next() >= from && subscription.next() <= durable) {
@@ -246,15 +243,15 @@ public final class Feed implements AutoCloseable {
         if (height < node.blocks().oldest().number()) {
             return Optional.empty();
         }
-        FinalBlock known = recent.get(height);
-        if (known != null) {
-            return Optional.of(known);
+        Optional<FinalBlock> known = recent.get(height);
+        if (known.isPresent()) {
+            return known;
         }
         Optional<FinalBlock> read = FinalBlock.read(node.blocks(), new Height(height));
         if (height < node.blocks().oldest().number()) {
             return Optional.empty();
         }
-        recent.put(height, read.orElseThrow(() -> new IllegalStateException("no block at the final height " + height)));
+        recent.add(read.orElseThrow(() -> new IllegalStateException("no block at the final height " + height)));
         return read;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,5 +20,12 @@ record FinalBlock(Block block, List<Receipt> receipts, List<Event> events, Optio
                         blocks.receipts(height).orElse(List.of()),
                         blocks.events(height),
                         blocks.finalization(height)));
+    }
+
+    /** Estimated memory use, in bytes. */
+    long footprint() {
+        return block.transactions().stream().mapToLong(Transaction::footprint).sum()
+                + receipts.stream().mapToLong(Receipt::footprint).sum()
+                + events.stream().mapToLong(Event::footprint).sum();
     }
 }

@@ -27,12 +27,15 @@ public final class LateBlocks implements Observer {
     /** A block that is older when it becomes final here was final elsewhere long before. Clocks may differ by 2 s. */
     private static final long MAX_AGE_MILLIS = Duration.ofSeconds(3).toMillis();
 
+    /** Old blocks are usual after a start. A node that shed load for them would be slow when it becomes ready. */
+    private static final long CATCH_UP_NANOS = Duration.ofSeconds(30).toNanos();
+
     private final long intervalNanos;
+    private final long startedAt;
     private final LongSupplier nanos;
     private final LongSupplier millis;
     private volatile long dueAt;
     private volatile boolean lags;
-    /** Old blocks are usual after a start. A node that shed load for them would be slow when it becomes ready. */
     private boolean hasCaughtUp;
 
     /**
@@ -46,7 +49,8 @@ public final class LateBlocks implements Observer {
         this.intervalNanos = blockInterval.toNanos();
         this.nanos = nanos;
         this.millis = millis;
-        this.dueAt = nanos.getAsLong() + intervalNanos + START_NANOS;
+        this.startedAt = nanos.getAsLong();
+        this.dueAt = startedAt + intervalNanos + START_NANOS;
     }
 
     /** Whether the next block has been due for a while, or the last one was old when it came. */
@@ -72,6 +76,6 @@ public final class LateBlocks implements Observer {
         dueAt = nanos.getAsLong() + intervalNanos;
         boolean old = millis.getAsLong() - block.header().time().millis() > MAX_AGE_MILLIS;
         hasCaughtUp |= !old;
-        lags = old && hasCaughtUp;
+        lags = old && (hasCaughtUp || nanos.getAsLong() - startedAt > CATCH_UP_NANOS);
     }
 }

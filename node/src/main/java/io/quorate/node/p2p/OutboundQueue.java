@@ -129,9 +129,12 @@ final class OutboundQueue {
     /** Adds a message to a lane. Strangers have lower limits: many of them that do not read must not exhaust the memory. */
     private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
         long queued = lane.bytes.get();
-        boolean free = lane != bulk && (queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES);
+        // A follower that reads is served even while other strangers hold the whole budget.
+        boolean free = lane == bulk
+                ? queued == 0 && bytes.length <= SendBudget.STRANGER_BYTES
+                : queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES;
         boolean limited = !free && stranger.getAsBoolean();
-        int charge = limited || lane == bulk ? bytes.length : 0;
+        int charge = limited || (lane == bulk && !free) ? bytes.length : 0;
         if (charge > 0 && !budget.tryTake(charge, limited)) {
             return false;
         }

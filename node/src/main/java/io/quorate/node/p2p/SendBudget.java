@@ -13,10 +13,7 @@ final class SendBudget {
     /** Maximum for one peer that is neither a validator nor reserved: twice the size of a block range response. */
     static final int STRANGER_BYTES = 2 << 20;
 
-    /**
-     * What a stranger's lanes of votes and of proposals each hold without the budget. A follower that reads its messages
-     * needs no more, so it stays connected when other strangers have used up the budget.
-     */
+    /** What a stranger's lanes of votes and of proposals each hold without the budget. */
     static final int FREE_BYTES = 512 << 10;
 
     private final long maxBytes;

@@ -25,7 +25,7 @@ public final class WorkBudget {
     /** Each new client has a burst of its own. So all other machines also wait while their common debt exceeds this. */
     private static final long COMMON_BURST_NANOS = 3 * BURST_NANOS;
 
-    /** A debt that a few short calls do not reach, and that all clients together reach only if delays fail. */
+    /** All clients together reach this debt only if delays fail. Among many heavy callers, a light one reaches it too. */
     private static final long OVERRUN_NANOS = 10 * BURST_NANOS;
 
     /** A task that took longer than this many times its processor time has waited for the disk or the collector. */

@@ -77,4 +77,14 @@ class LateBlocksTest {
 
         assertThat(blocks.isLate()).isFalse();
     }
+
+    /** Else strangers could keep a restarted validator behind for as long as they like. */
+    @Test
+    void oldBlocksAreLateHalfAMinuteAfterAStart() {
+        millis += 60_000;
+        nanos += Duration.ofSeconds(31).toNanos();
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+
+        assertThat(blocks.isLate()).isTrue();
+    }
 }

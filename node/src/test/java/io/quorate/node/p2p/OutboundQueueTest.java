@@ -118,6 +118,10 @@ class OutboundQueueTest {
         }
         assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
 
+        OutboundQueue follower = new OutboundQueue(usual, shared, () -> true);
+        assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.TAKEN);
+        assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.DROPPED);
+
         OutboundQueue validator = new OutboundQueue(usual, shared, () -> false);
         for (int sent = 0; sent < 20; sent++) {
             assertThat(validator.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.TAKEN);
@@ -125,7 +129,7 @@ class OutboundQueueTest {
 
         strangers.forEach(OutboundQueue::close);
         strangers.forEach(stranger -> stranger.offer(MessageKind.DELIVER, block));
-        assertThat(shared.used()).isEqualTo(validator.bytes());
+        assertThat(shared.used()).isEqualTo(validator.bytes() - block.length);
     }
 
     @Test

@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     private static final int BLOCKS_PER_TURN = 64;
+
+    /** A block with large results takes long to read, and the debt for a turn counts only after it. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private static final int POLICY_VIOLATION = 1008;
     private static final int GOING_AWAY = 1001;
     private static final int INTERNAL_ERROR = 1011;
@@ -183,12 +187,13 @@ public final class Feed implements AutoCloseable {
         long wait = budget.waitNanos(subscriber.from());
         long from = wait == 0 ? 0 : durable + 1 - (wait < DEEP_DEBT_NANOS ? BlockCache.BLOCKS : 0);
         int blocks = 0;
+        long begin = nanos.getAsLong();
         for (Subscription subscription : subscriber.rotated()) {
             while (subscription.next() >= from && subscription.next() <= durable) {
                 if (isFull(subscriber)) {
                     return false;
                 }
-                if (blocks == BLOCKS_PER_TURN) {
+                if (blocks == BLOCKS_PER_TURN || (blocks > 0 && nanos.getAsLong() - begin > TURN_NANOS)) {
                     return true;
                 }
                 if (!send(subscriber, subscription)) {

@@ -130,7 +130,10 @@ final class PacedQueue {
         double amount = (now - earnedUntil) / NANOS * pace.perSecond().getAsDouble();
         earnedUntil = now;
         save(peers.isEmpty() ? amount : 0);
-        shares().forEach((peer, share) -> peer.earned += amount * share);
+        double burst = pace.saved().getAsDouble();
+        // While no task is taken, the peers together must not put aside more than a burst.
+        shares().forEach((peer, share) -> peer.earned =
+                Math.min(peer.earned + amount * share, peer.tasks.getFirst().price() + burst * share));
     }
 
     /** The part of the rate that each peer with tasks earns. */

@@ -64,6 +64,18 @@ class PacedQueueTest {
         assertThat(ran).hasSize(5);
     }
 
+    @Test
+    void aTimeInWhichNoTaskIsTakenEarnsOneBurstAndOneTaskOnly() {
+        PacedQueue queue = queue(100, 100);
+        for (int i = 1; i <= 50; i++) {
+            add(queue, BOB, Origin.UNKNOWN, "b" + i, 10);
+        }
+        pass(queue, 0);
+        ran.clear();
+        pass(queue, 1_000);
+        assertThat(ran).hasSize(6);
+    }
+
     /** Four hosts of a network use six keys each, with one expensive task after the other. */
     @Test
     void cheapTasksDoNotWaitForTheExpensiveOnesOfManyKeys() {

@@ -187,6 +187,9 @@ final class Database implements AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxOpenFiles(limits.openFiles())
+                // By default the open files are shared among 64 groups. Five busy tables of one group would then close
+                // each other, and each read would load a whole filter and index.
+                .setTableCacheNumshardbits(0)
                 .setMaxTotalWalSize(WAL_BYTES)
                 // A large table that reached the disk all at once would delay the syncs of the signing journal.
                 .setBytesPerSync(1 << 20)

@@ -132,7 +132,7 @@ public final class FakeNode implements NodeService, BlockStore {
         Fate of(Transaction transaction);
     }
 
-    FakeNode() {
+    public FakeNode() {
         seal(List.of(), List.of());
     }
 

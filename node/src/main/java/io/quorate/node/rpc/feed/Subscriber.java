@@ -7,7 +7,9 @@ import io.quorate.node.rpc.Caller;
 import io.quorate.node.transport.Origin;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,7 +21,7 @@ public final class Subscriber {
     private final int maxAnswerBytes;
     private final Feed feed;
     /** Subscriptions whose {@code subscribe} response is not sent yet. Notifications must come after it. */
-    private final List<Subscription> waiting = new ArrayList<>();
+    private final Map<Subscription, Message> waiting = new LinkedHashMap<>();
 
     private final List<Subscription> active = new ArrayList<>();
     private long lastId;
@@ -44,10 +46,9 @@ public final class Subscriber {
         return new Message(share);
     }
 
-    /** The caller of one message's calls. Thread-safe. */
+    /** The caller of one message's calls. It may wait for a minute, so it keeps nothing that no budget counts. Thread-safe. */
     public final class Message implements Caller {
         private final ByteBudget.Share share;
-        private final List<Subscription> newSubscriptions = new ArrayList<>();
 
         private Message(ByteBudget.Share share) {
             this.share = share;
@@ -79,23 +80,22 @@ public final class Subscriber {
 
         /** Adds a subscription; empty if the connection has too many or is closed. */
         Optional<Subscription> add(Topic topic, long from, SlotPool.Slot slot) {
-            synchronized (Subscriber.this) {
-                Optional<Subscription> added = Subscriber.this.add(topic, from, slot);
-                added.ifPresent(newSubscriptions::add);
-                return added;
-            }
+            return Subscriber.this.add(this, topic, from, slot);
         }
 
         /** The response to the message was queued: its new subscriptions become active. */
         public void answered() {
             share.close();
             synchronized (Subscriber.this) {
-                if (newSubscriptions.isEmpty()) {
+                if (!waiting.containsValue(this)) {
                     return;
                 }
-                // Subscriptions that were ended meanwhile are no longer waiting.
-                newSubscriptions.stream().filter(waiting::remove).forEach(active::add);
-                newSubscriptions.clear();
+                waiting.forEach((subscription, message) -> {
+                    if (message == this) {
+                        active.add(subscription);
+                    }
+                });
+                waiting.values().removeIf(message -> message == this);
             }
             feed.wake();
         }
@@ -105,7 +105,7 @@ public final class Subscriber {
     public void close() {
         synchronized (this) {
             closed = true;
-            Stream.concat(waiting.stream(), active.stream())
+            Stream.concat(waiting.keySet().stream(), active.stream())
                     .forEach(each -> each.slot().release());
             waiting.clear();
             active.clear();
@@ -121,18 +121,18 @@ public final class Subscriber {
         return peer;
     }
 
-    private synchronized Optional<Subscription> add(Topic topic, long from, SlotPool.Slot slot) {
+    private synchronized Optional<Subscription> add(Message by, Topic topic, long from, SlotPool.Slot slot) {
         if (closed || waiting.size() + active.size() >= feed.limits().perConnection()) {
             return Optional.empty();
         }
         Subscription added = new Subscription(Long.toString(++lastId), topic, from, slot);
-        waiting.add(added);
+        waiting.put(added, by);
         return Optional.of(added);
     }
 
     /** Removes the subscription with this id, if there is one. */
     synchronized Optional<Subscription> remove(String id) {
-        Optional<Subscription> removed = Stream.concat(waiting.stream(), active.stream())
+        Optional<Subscription> removed = Stream.concat(waiting.keySet().stream(), active.stream())
                 .filter(each -> each.id().equals(id))
                 .findFirst();
         removed.ifPresent(each -> {

@@ -1,0 +1,84 @@
+package io.quorate.node.rpc.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.http.ByteBudget;
+import io.quorate.node.http.SocketPeer;
+import io.quorate.node.rpc.FakeNode;
+import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.Origin;
+import io.quorate.node.transport.WorkBudget;
+import java.lang.ref.WeakReference;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class SubscriberTest {
+    private final Feed feed = new Feed(
+            new FakeNode(),
+            RpcConfig.Subscriptions.DEFAULT,
+            () -> 0,
+            new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 0)));
+    private final Subscriber subscriber = feed.connect(new IdlePeer(), Origin.LOOPBACK, Optional.empty(), 1 << 20);
+
+    private static final class IdlePeer implements SocketPeer {
+        @Override
+        public boolean send(byte[] text) {
+            return true;
+        }
+
+        @Override
+        public long queued() {
+            return 0;
+        }
+
+        @Override
+        public void done(int bytes) {}
+
+        @Override
+        public void close(int status, String reason) {}
+    }
+
+    @AfterEach
+    void close() {
+        feed.close();
+    }
+
+    @Test
+    void aSubscriptionBeginsWithTheAnswerToItsOwnMessage() {
+        Subscriber.Message slow = message();
+        Subscriber.Message quick = message();
+        Subscription ofSlow = subscribe(slow);
+        Subscription ofQuick = subscribe(quick);
+
+        quick.answered();
+        assertThat(subscriber.has(ofQuick)).isTrue();
+        assertThat(subscriber.has(ofSlow)).isFalse();
+        slow.answered();
+        assertThat(subscriber.has(ofSlow)).isTrue();
+    }
+
+    /** Thousands of batches may wait, and each can begin and end 99 subscriptions. That took 230 MB. */
+    @Test
+    void aMessageThatWaitsKeepsNoSubscriptionThatHasEnded() {
+        Subscriber.Message waiting = message();
+        WeakReference<Subscription> ended = new WeakReference<>(subscribe(waiting));
+        assertThat(subscriber.remove("1").isPresent()).isTrue();
+
+        System.gc();
+
+        assertThat(ended.get()).isNull();
+        waiting.answered();
+    }
+
+    private Subscriber.Message message() {
+        return subscriber.message(new ByteBudget(0).share(0));
+    }
+
+    private Subscription subscribe(Subscriber.Message message) {
+        return message.add(new Topic.Blocks(), 1, feed.reserve(subscriber).orElseThrow())
+                .orElseThrow();
+    }
+}

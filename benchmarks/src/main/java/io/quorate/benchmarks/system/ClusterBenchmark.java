@@ -39,10 +39,13 @@ public final class ClusterBenchmark implements Callable<Integer> {
                     + ".")
     private List<String> chains = List.of(MeasuredCluster.CHAIN);
 
-    @Option(names = "--runs", paramLabel = "N", description = "Of each row. Default: 5; with --short, 1.")
+    @Option(names = "--runs", paramLabel = "N", description = "Of each row but HOUR. Default: 5; with --short, 1.")
     private Optional<Integer> runs = Optional.empty();
 
-    @Option(names = "--keys", paramLabel = "N", description = "Then write N keys, and measure all but COLD again.")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            description = "Then write N keys, and measure all but COLD and HOUR again.")
     private long keys;
 
     @Option(
@@ -50,8 +53,8 @@ public final class ClusterBenchmark implements Callable<Integer> {
             description = "A few minutes: fewer and shorter runs, less warm-up. Good for comparisons only.")
     private boolean brief;
 
-    @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all.")
-    private List<Row> rows = List.of(Row.values());
+    @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all but HOUR.")
+    private List<Row> rows = List.copyOf(EnumSet.complementOf(EnumSet.of(Row.HOUR)));
 
     private final List<MeasuredCluster> clusters = new ArrayList<>();
 
@@ -88,8 +91,10 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     private void measure(Figures figures) throws IOException, InterruptedException {
         Set<Row> warm = EnumSet.copyOf(rows);
-        if (warm.remove(Row.COLD)) {
-            measure(Row.COLD, "", figures);
+        for (Row withOwnNetwork : List.of(Row.COLD, Row.HOUR)) {
+            if (warm.remove(withOwnNetwork)) {
+                measure(withOwnNetwork, "", figures);
+            }
         }
         if (warm.isEmpty()) {
             return;
@@ -97,7 +102,13 @@ public final class ClusterBenchmark implements Callable<Integer> {
         for (MeasuredCluster cluster : clusters) {
             System.err.println(cluster + ": warming");
             cluster.start();
-            var unused = cluster.load(Duration.ZERO, Duration.ofSeconds(brief ? 30 : 80), "--clients", Row.CLIENTS);
+            var unused = cluster.load(
+                    Duration.ZERO,
+                    Duration.ofSeconds(brief ? 30 : 80),
+                    "--clients",
+                    Row.CLIENTS,
+                    "--keys",
+                    Row.FEW_KEYS);
         }
         for (Row row : warm) {
             measure(row, "", figures);
@@ -107,16 +118,22 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 System.err.println(cluster + ": writing keys");
                 cluster.fill(keys);
             }
+            String prefix = String.format(Locale.ROOT, "%,d keys: ", keys);
             for (Row row : warm) {
-                measure(row, String.format(Locale.ROOT, "%,d keys: ", keys), figures);
+                measure(row, prefix, figures);
+            }
+            if (warm.contains(Row.GROWTH)) {
+                figures.addPercent(prefix + "% of the throughput at first", prefix + Row.THROUGHPUT, Row.THROUGHPUT);
             }
         }
     }
 
     private void measure(Row row, String prefix, Figures figures) throws IOException, InterruptedException {
-        Row.Effort effort =
-                brief ? new Row.Effort(Duration.ofSeconds(6), 4) : new Row.Effort(Duration.ofSeconds(10), 7);
-        for (int run = 0; run < runs.orElse(brief ? 1 : 5); run++) {
+        Row.Effort effort = brief
+                ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
+                : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
+        int times = row == Row.HOUR ? 1 : runs.orElse(brief ? 1 : 5);
+        for (int run = 0; run < times; run++) {
             for (int i = 0; i < clusters.size(); i++) {
                 int index = i;
                 row.measure(clusters.get(i), effort, (figure, value) -> {

@@ -24,6 +24,15 @@ final class Figures {
         of(figure).get(build).add(value);
     }
 
+    /** Adds a figure with the values of another, in percent of the median of a third. */
+    void addPercent(String figure, String part, String whole) {
+        for (int build = 0; build < builds.size(); build++) {
+            for (double value : of(part).get(build)) {
+                add(figure, build, 100 * value / median(of(whole).get(build)));
+            }
+        }
+    }
+
     private List<List<Double>> of(String figure) {
         return values.computeIfAbsent(
                 figure,

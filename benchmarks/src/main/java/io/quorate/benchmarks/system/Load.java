@@ -19,9 +19,6 @@ import java.time.Duration;
 record Load(double rate, double operations, double p50, double p99, long keys, long lost, double micros) {
     static final Load NONE = new Load(0, 0, 0, 0, 0, 0, Double.NaN);
 
-    /** Each sender of {@code quorate bench} writes as many keys, and then writes them again. */
-    private static final long KEYS_PER_SENDER = 1_000;
-
     private static final JsonMapper MAPPER = new JsonMapper();
 
     /** Reads the JSON of {@code quorate bench}. */
@@ -40,7 +37,10 @@ record Load(double rate, double operations, double p50, double p99, long keys, l
                 result.at("/throughput/operationsPerSecond").asDouble(),
                 result.at("/latencyMillis/p50").asDouble(),
                 result.at("/latencyMillis/p99").asDouble(),
-                Math.min(written, result.at("/load/senders").asLong() * KEYS_PER_SENDER),
+                Math.min(
+                        written,
+                        result.at("/load/senders").asLong()
+                                * result.at("/load/keysPerSender").asLong()),
                 transactions.path("failed").asLong()
                         + transactions.path("unsent").asLong(),
                 cpu.toNanos() / 1e3 / finals);

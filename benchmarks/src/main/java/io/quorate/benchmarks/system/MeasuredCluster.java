@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The validators of a development chain, each a process of the same build, on free loopback ports and with a temporary
  * base path. They have the options of a node that does not share its cores.
  */
-final class MeasuredCluster {
+final class MeasuredCluster implements AutoCloseable {
     private static final List<DevelopmentKeys> KEYS =
             List.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE, DevelopmentKeys.DAVE);
     static final int SIZE = KEYS.size();
@@ -75,6 +75,11 @@ final class MeasuredCluster {
             throw new IOException(build + " is no source tree that can be built");
         }
         return cluster;
+    }
+
+    /** A new cluster of the same build and chain. */
+    MeasuredCluster another() throws IOException, InterruptedException {
+        return of(build, generator, chain);
     }
 
     /** Starts all validators, and returns when they answer. */
@@ -302,8 +307,12 @@ final class MeasuredCluster {
     }
 
     /** Ends all processes, by force if needed, and deletes their files. */
-    private void close() {
+    @Override
+    public void close() {
         synchronized (this) {
+            if (closed) {
+                return;
+            }
             closed = true;
         }
         started.forEach(Process::destroy);

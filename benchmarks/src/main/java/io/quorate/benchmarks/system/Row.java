@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 /** What can be measured of a cluster, in an order in which no row disturbs the next. */
 enum Row {
     COLD,
+    HOUR,
+    GROWTH,
     CPU,
     TRANSACTIONS,
     OPERATIONS,
@@ -19,6 +21,12 @@ enum Row {
 
     static final String CLIENTS = "128";
 
+    /** The keys of each client while the state must stay small. With a warm-up and five runs that makes 10,000. */
+    static final String FEW_KEYS = "13";
+
+    static final String THROUGHPUT = "transactions/s of 128 clients";
+
+    private static final int SMALL_STATE = 50_000;
     private static final int LAST = MeasuredCluster.SIZE - 1;
     private static final double MAX_P99_MILLIS = 250;
     private static final Duration WARMUP = Duration.ofSeconds(3);
@@ -28,8 +36,9 @@ enum Row {
      *
      * @param step duration of one load
      * @param attempts maximum number of loads in a search for the highest rate
+     * @param lasting duration of the load of {@link #HOUR}
      */
-    record Effort(Duration step, int attempts) {}
+    record Effort(Duration step, int attempts, Duration lasting) {}
 
     /** Takes measured values. */
     interface Sink {
@@ -40,6 +49,8 @@ enum Row {
     void measure(MeasuredCluster cluster, Effort effort, Sink sink) throws IOException, InterruptedException {
         switch (this) {
             case COLD -> cold(cluster, sink);
+            case HOUR -> hour(cluster, effort, sink);
+            case GROWTH -> growth(cluster, effort, sink);
             case CPU -> cpu(cluster, effort, sink);
             case TRANSACTIONS -> transactions(cluster, effort, sink);
             case OPERATIONS -> operations(cluster, effort, sink);
@@ -55,6 +66,29 @@ enum Row {
     private static void cold(MeasuredCluster cluster, Sink sink) throws IOException, InterruptedException {
         Load load = cluster.loadDevnet(Duration.ofMinutes(1), "--clients", CLIENTS);
         sink.add("transactions/s, first minute of quorate devnet", load.rate());
+    }
+
+    /** On a network of its own. Its clients write a million keys, and then the same ones again. */
+    private static void hour(MeasuredCluster cluster, Effort effort, Sink sink)
+            throws IOException, InterruptedException {
+        try (MeasuredCluster own = cluster.another()) {
+            own.start();
+            Load load = own.load(Duration.ZERO, effort.lasting(), "--clients", "125", "--keys", "8000");
+            String after = " after " + effort.lasting().toMinutes() + " minutes of load";
+            sink.add("keys" + after, (double) own.keys());
+            sink.add("resident memory" + after + ", MB", (double) own.residentMegabytes());
+            sink.add("transactions/s in those minutes", load.rate());
+        }
+    }
+
+    /** A small state stays small. In a large one the keys are new, so that no cache holds their paths. */
+    private static void growth(MeasuredCluster cluster, Effort effort, Sink sink)
+            throws IOException, InterruptedException {
+        String keys = cluster.keys() < SMALL_STATE ? FEW_KEYS : "1000";
+        sink.add(
+                THROUGHPUT,
+                cluster.load(WARMUP, effort.step(), "--clients", CLIENTS, "--keys", keys)
+                        .rate());
     }
 
     /** At a rate that every build should hold. This compares builds best, as neighbours disturb it least. */

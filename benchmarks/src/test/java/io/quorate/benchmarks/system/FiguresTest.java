@@ -38,12 +38,24 @@ class FiguresTest {
     }
 
     @Test
+    void showsOneFigureInPercentOfTheMedianOfAnother() {
+        Figures figures = new Figures(List.of("new"));
+        for (double value : new double[] {100, 200, 900}) {
+            figures.add("small", 0, value);
+            figures.add("large", 0, value / 2);
+        }
+        figures.addPercent("kept", "large", "small");
+
+        assertThat(figures.table()).endsWith("| kept | 50.0 (25.0..225) |\n");
+    }
+
+    @Test
     void readsTheResultOfBench() {
         Load load = Load.of("""
                 {"throughput": {"transactionsPerSecond": 50.5, "operationsPerSecond": 101},
                  "latencyMillis": {"p50": 4.5, "p99": 9}, "transactions": {"final": 200, "failed": 1, "unsent": 2},
-                 "load": {"operations": 2, "senders": 16}}""", Duration.ofMillis(100));
+                 "load": {"operations": 2, "senders": 16, "keysPerSender": 20}}""", Duration.ofMillis(100));
 
-        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 400, 3, 500));
+        assertThat(load).isEqualTo(new Load(50.5, 101, 4.5, 9, 320, 3, 500));
     }
 }

@@ -98,6 +98,13 @@ public final class BenchCommand implements Callable<Integer> {
     private int operations;
 
     @Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "1000",
+            description = "Of each client; then it writes the same keys again. Default: 1000.")
+    private int keys;
+
+    @Option(
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
@@ -202,6 +209,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         check(problems, size >= 0 && size <= 32_768, "--size", "from 0 to 32768");
         check(problems, operations >= 1 && operations <= MAX_OPERATIONS, "--operations", "from 1 to " + MAX_OPERATIONS);
+        check(problems, keys >= 1, "--keys", "at least 1");
         Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
         check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));
         BenchOptions.Times times = new BenchOptions.Times(
@@ -216,7 +224,8 @@ public final class BenchCommand implements Callable<Integer> {
                 nodes,
                 pace,
                 senders,
-                new BenchWorkload.Shape(size, operations, signing.orElseThrow().newest()),
+                new BenchWorkload.Shape(
+                        size, operations, keys, signing.orElseThrow().newest()),
                 times,
                 transactionTimeout);
     }

@@ -41,6 +41,7 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         }
         load.put("senders", options.senders())
                 .put("operations", options.shape().operations())
+                .put("keysPerSender", options.shape().keys())
                 .put("valueBytes", options.shape().valueBytes())
                 .put("transactionBytes", run.transactionBytes());
         out.put("warmupSeconds", options.times().warmup().toNanos() / NANOS_PER_SECOND)

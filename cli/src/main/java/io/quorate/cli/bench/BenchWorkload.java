@@ -16,12 +16,9 @@ import java.util.function.Supplier;
 
 /**
  * Creates signed transactions that write random values. The senders take turns. Each has a fresh key and writes the
- * same {@value #KEYS_PER_SENDER} keys again and again, so that the chain's state stops growing. Thread-safe.
+ * same keys again and again, so that the chain's state stops growing. Thread-safe.
  */
 final class BenchWorkload implements Supplier<SignedTransaction> {
-    /** Number of keys that each sender writes in the key-value store. */
-    static final int KEYS_PER_SENDER = 1_000;
-
     private static final int NAME_DIGITS = 16;
 
     private final Shape shape;
@@ -33,13 +30,14 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
     private long count;
 
     /**
-     * Size of a transaction.
+     * What the transactions are like.
      *
      * @param valueBytes length of each value
      * @param operations number of values
+     * @param keys number of keys that each sender writes before it writes them again
      * @param scheme of its signature
      */
-    record Shape(int valueBytes, int operations, SignatureScheme scheme) {}
+    record Shape(int valueBytes, int operations, int keys, SignatureScheme scheme) {}
 
     /**
      * Creates the senders' keys.
@@ -74,7 +72,7 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
         for (int i = 0; i < shape.operations(); i++) {
             byte[] value = new byte[shape.valueBytes()];
             random.nextBytes(value);
-            String key = prefixes.get(sender) + (firstKey + i) % KEYS_PER_SENDER;
+            String key = prefixes.get(sender) + (firstKey + i) % shape.keys();
             operations.add(new Operation.PutValue(key, Bytes.of(value), Optional.empty()).encode());
         }
         Signer signer = senders.get(sender);

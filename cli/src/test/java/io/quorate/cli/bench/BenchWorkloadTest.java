@@ -23,7 +23,7 @@ class BenchWorkloadTest {
 
     private static BenchWorkload workload(int valueBytes, int operations, int senders) {
         return new BenchWorkload(
-                new Shape(valueBytes, operations, SignatureSchemes.ed25519()),
+                new Shape(valueBytes, operations, 700, SignatureSchemes.ed25519()),
                 CHAIN,
                 () -> new BlockTime(1_234),
                 senders,
@@ -65,7 +65,7 @@ class BenchWorkloadTest {
                 keys.add(put.key());
             }
         }
-        assertThat(keys).hasSize(2 * BenchWorkload.KEYS_PER_SENDER);
+        assertThat(keys).hasSize(2 * 700);
     }
 
     @Test

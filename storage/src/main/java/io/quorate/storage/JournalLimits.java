@@ -8,8 +8,8 @@ package io.quorate.storage;
  *     file
  */
 public record JournalLimits(long fullBytes, long aheadBytes) {
-    /** The limits of a node: 64 MiB, with 4 MiB of zeros prepared. */
-    public static final JournalLimits DEFAULT = new JournalLimits(64L << 20, 4L << 20);
+    /** The limits of a node: 16 MiB, since each start reads it all, with 4 MiB of zeros prepared. */
+    public static final JournalLimits DEFAULT = new JournalLimits(16L << 20, 4L << 20);
 
     /**
      * Checks the range.

@@ -102,13 +102,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
         for (MeasuredCluster cluster : clusters) {
             System.err.println(cluster + ": warming");
             cluster.start();
-            var unused = cluster.load(
-                    Duration.ZERO,
-                    Duration.ofSeconds(brief ? 30 : 80),
-                    "--clients",
-                    Row.CLIENTS,
-                    "--keys",
-                    Row.FEW_KEYS);
+            // Four Javas on two cores compile for five minutes. Until then the network carries half as much.
+            Duration warmup = Duration.ofSeconds(brief ? 30 : 300);
+            var unused = cluster.load(Duration.ZERO, warmup, "--clients", Row.CLIENTS, "--keys", Row.FEW_KEYS);
         }
         for (Row row : warm) {
             measure(row, "", figures);

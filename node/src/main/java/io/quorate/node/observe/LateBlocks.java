@@ -27,16 +27,19 @@ public final class LateBlocks implements Observer {
     /** A block that is older when it becomes final here was final elsewhere long before. Clocks may differ by 2 s. */
     private static final long MAX_AGE_MILLIS = Duration.ofSeconds(3).toMillis();
 
-    /** Old blocks are usual after a start. A node that shed load for them would be slow when it becomes ready. */
+    /** Old blocks are usual after a start. They are late only if the node gains nothing on the others in this time. */
     private static final long CATCH_UP_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final long intervalNanos;
-    private final long startedAt;
     private final LongSupplier nanos;
     private final LongSupplier millis;
     private volatile long dueAt;
     private volatile boolean lags;
     private boolean hasCaughtUp;
+    private Optional<Age> compared = Optional.empty();
+
+    /** How old a block was when it became final here. */
+    private record Age(long nanos, long ageMillis) {}
 
     /**
      * Creates an observer.
@@ -49,8 +52,7 @@ public final class LateBlocks implements Observer {
         this.intervalNanos = blockInterval.toNanos();
         this.nanos = nanos;
         this.millis = millis;
-        this.startedAt = nanos.getAsLong();
-        this.dueAt = startedAt + intervalNanos + START_NANOS;
+        this.dueAt = nanos.getAsLong() + intervalNanos + START_NANOS;
     }
 
     /** Whether the next block has been due for a while, or the last one was old when it came. */
@@ -74,8 +76,13 @@ public final class LateBlocks implements Observer {
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         dueAt = nanos.getAsLong() + intervalNanos;
-        boolean old = millis.getAsLong() - block.header().time().millis() > MAX_AGE_MILLIS;
-        hasCaughtUp |= !old;
-        lags = old && (hasCaughtUp || nanos.getAsLong() - startedAt > CATCH_UP_NANOS);
+        long age = millis.getAsLong() - block.header().time().millis();
+        hasCaughtUp |= age <= MAX_AGE_MILLIS;
+        if (hasCaughtUp) {
+            lags = age > MAX_AGE_MILLIS;
+        } else if (compared.isEmpty() || nanos.getAsLong() - compared.get().nanos() > CATCH_UP_NANOS) {
+            lags = compared.isPresent() && age >= compared.get().ageMillis();
+            compared = Optional.of(new Age(nanos.getAsLong(), age));
+        }
     }
 }

@@ -42,10 +42,13 @@ final class OutboundQueue {
         /** The bytes that it has taken from the shared budget. */
         private final int charge;
 
-        private Queued(MessageKind kind, byte[] bytes, int charge) {
-            this.charge = charge;
+        private final boolean ofStranger;
+
+        private Queued(MessageKind kind, byte[] bytes, int charge, boolean ofStranger) {
             this.kind = kind;
             this.bytes = bytes;
+            this.charge = charge;
+            this.ofStranger = ofStranger;
         }
     }
 
@@ -129,7 +132,7 @@ final class OutboundQueue {
     /** Adds a message to a lane. Strangers have lower limits: many of them that do not read must not exhaust the memory. */
     private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
         long queued = lane.bytes.get();
-        // A follower that reads is served even while other strangers hold the whole budget.
+        // A follower that reads gets one message at a time even while other strangers hold the whole budget.
         boolean free = lane == bulk
                 ? queued == 0 && bytes.length <= SendBudget.STRANGER_BYTES
                 : queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES;
@@ -139,8 +142,8 @@ final class OutboundQueue {
             return false;
         }
         long limit = limited ? Math.min(lane.maxBytes, SendBudget.STRANGER_BYTES) : lane.maxBytes;
-        if (!lane.tryAdd(new Queued(kind, bytes, charge), limit)) {
-            budget.release(charge);
+        if (!lane.tryAdd(new Queued(kind, bytes, charge, limited), limit)) {
+            budget.release(charge, limited);
             return false;
         }
         if (closed) {
@@ -162,7 +165,7 @@ final class OutboundQueue {
         lane.bytes.addAndGet(-message.bytes.length);
         lane.count.decrementAndGet();
         if (message.charge > 0) {
-            budget.release(message.charge);
+            budget.release(message.charge, message.ofStranger);
         }
     }
 

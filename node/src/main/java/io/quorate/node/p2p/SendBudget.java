@@ -1,10 +1,9 @@
 package io.quorate.node.p2p;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 /**
- * Limits the memory of the send queues of all peers together, so that peers that request blocks and do not read them
- * cannot exhaust the heap. Strangers get at most half of the budget, so validators are always served. Thread-safe.
+ * Limits the memory of the send queues of all peers together, so that peers that do not read cannot exhaust the heap.
+ * Strangers get at most half of the budget, so validators are always served. {@link OutboundQueue} leaves the first
+ * bytes of each lane out: with blocks of 1 MiB, up to 2.5 MiB for a peer. Thread-safe.
  */
 final class SendBudget {
     /** Budget of all peers: a quarter of the smallest heap that a node runs with. */
@@ -17,26 +16,30 @@ final class SendBudget {
     static final int FREE_BYTES = 512 << 10;
 
     private final long maxBytes;
-    private final AtomicLong used = new AtomicLong();
+    private long used;
+    private long usedByStrangers;
 
     SendBudget(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 
     /** Reserves bytes for a message; false if the budget is used up. */
-    boolean tryTake(int bytes, boolean stranger) {
-        if (used.addAndGet(bytes) > (stranger ? maxBytes / 2 : maxBytes)) {
-            release(bytes);
+    synchronized boolean tryTake(int bytes, boolean stranger) {
+        if (used + bytes > maxBytes || (stranger && usedByStrangers + bytes > maxBytes / 2)) {
             return false;
         }
+        used += bytes;
+        usedByStrangers += stranger ? bytes : 0;
         return true;
     }
 
-    void release(int bytes) {
-        used.addAndGet(-bytes);
+    /** Returns bytes, with the arguments that they were taken with. */
+    synchronized void release(int bytes, boolean stranger) {
+        used -= bytes;
+        usedByStrangers -= stranger ? bytes : 0;
     }
 
-    long used() {
-        return used.get();
+    synchronized long used() {
+        return used;
     }
 }

@@ -80,11 +80,17 @@ class LateBlocksTest {
 
     /** Else strangers could keep a restarted validator behind for as long as they like. */
     @Test
-    void oldBlocksAreLateHalfAMinuteAfterAStart() {
-        millis += 60_000;
-        nanos += Duration.ofSeconds(31).toNanos();
-        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+    void oldBlocksAfterAStartAreLateOnlyWhileTheNodeGainsNothing() {
+        assertThat(isLateHalfAMinuteLater(3_600)).isFalse();
+        assertThat(isLateHalfAMinuteLater(3_000)).isFalse();
+        assertThat(isLateHalfAMinuteLater(3_010)).isTrue();
+        assertThat(isLateHalfAMinuteLater(2_000)).isFalse();
+    }
 
-        assertThat(blocks.isLate()).isTrue();
+    private boolean isLateHalfAMinuteLater(int ageSeconds) {
+        nanos += Duration.ofSeconds(31).toNanos();
+        millis = EmptyBlocks.at(1).header().time().millis() + 1_000L * ageSeconds;
+        blocks.finalized(Round.of(1, 1), EmptyBlocks.at(1), List.of(), List.of(), Optional.empty());
+        return blocks.isLate();
     }
 }

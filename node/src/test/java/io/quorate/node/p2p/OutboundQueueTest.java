@@ -118,6 +118,9 @@ class OutboundQueueTest {
         }
         assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
 
+        assertThat(strangers.stream().mapToLong(OutboundQueue::bytes).sum())
+                .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50L * block.length);
+
         OutboundQueue follower = new OutboundQueue(usual, shared, () -> true);
         assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.TAKEN);
         assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.DROPPED);
@@ -130,6 +133,16 @@ class OutboundQueueTest {
         strangers.forEach(OutboundQueue::close);
         strangers.forEach(stranger -> stranger.offer(MessageKind.DELIVER, block));
         assertThat(shared.used()).isEqualTo(validator.bytes() - block.length);
+    }
+
+    @Test
+    void whatWaitsForValidatorsIsNotTakenFromTheHalfOfStrangers() {
+        SendBudget shared = new SendBudget(100);
+        assertThat(shared.tryTake(50, false)).isTrue();
+        assertThat(shared.tryTake(50, true)).isTrue();
+        assertThat(shared.tryTake(1, false)).isFalse();
+        shared.release(50, false);
+        assertThat(shared.tryTake(1, true)).isFalse();
     }
 
     @Test

@@ -309,6 +309,13 @@ final class MeasuredCluster implements AutoCloseable {
     /** Ends all processes, by force if needed, and deletes their files. */
     @Override
     public void close() {
+        // At Ctrl-C the shutdown hook must wait for a call that is under way.
+        synchronized (directory) {
+            closeOnce();
+        }
+    }
+
+    private void closeOnce() {
         synchronized (this) {
             if (closed) {
                 return;

@@ -33,14 +33,15 @@
     <palantir-format.version>2.103.0</palantir-format.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <accp.version>2.5.0</accp.version>
+    <!-- 4.37 generates code that falls through the cases of a switch, which -Xlint and -Werror refuse. -->
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <netty.version>4.2.22.Final</netty.version>
-    <micrometer.version>1.17.3</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.4</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
     <kryo.version>5.7.1</kryo.version>
     <httpcore.version>5.5.1</httpcore.version>

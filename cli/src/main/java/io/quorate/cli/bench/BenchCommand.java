@@ -101,7 +101,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--keys",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Of each client; then it writes the same keys again. Default: 1000.")
+            description = "How many keys of the key-value store each client writes, again and again. Default: 1000.")
     private int keys;
 
     @Option(

@@ -91,7 +91,7 @@ final class AccessPolicy {
         boolean proven = access.token().isPresent() || access.operator().isPresent();
         return access.unsafe() || proven || HostNames.isOwn(head)
                 ? Optional.empty()
-                : Optional.of("call it as localhost, or start the node with --rpc-token-file or --rpc-methods unsafe");
+                : Optional.of("call it as localhost, or start the node with --rpc-token-file");
     }
 
     private static boolean hasToken(HttpHead head, String token) {

@@ -281,6 +281,9 @@
             <failBuildOnCVSS>7</failBuildOnCVSS>
             <!-- It needs an account. -->
             <ossIndexAnalyzerEnabled>false</ossIndexAnalyzerEnabled>
+            <!-- The dashboard uses no JavaScript library, and the DLLs in some jars are not distributed. -->
+            <retireJsAnalyzerEnabled>false</retireJsAnalyzerEnabled>
+            <assemblyAnalyzerEnabled>false</assemblyAnalyzerEnabled>
           </configuration>
         </plugin>
         <plugin>

@@ -177,7 +177,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (signing().isStarting()) {
             return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it."
-                    + " A validator that is a quorum alone may first wait 70 s for blocks of others that have joined";
+                    + " A validator that is a quorum alone and has no journal, or has others in its set, may first wait 70 s for blocks of others that have joined";
         }
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)

@@ -216,6 +216,11 @@ record ProtectionCommand(Terminal terminal) {
             journal.recover(entry -> {
                 boolean silence = entry instanceof Entry.Silenced;
                 found[0] |= silence;
+                if (entry instanceof Entry.Floor floor
+                        && forgotten.filter(one -> !one.isAfter(floor.round())).isPresent()) {
+                    throw OperatorException.failure("this validator signs nothing up to round " + floor.round()
+                            + ", as the chain is past it: give the round that quorate status shows");
+                }
                 boolean ofRound = entry instanceof Entry.Signed signed
                         && forgotten.equals(Optional.of(signed.vote().subject().round()));
                 if (!ofRound && !silence) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         header =
                 "Check a receipt offline, with nothing but the chain's genesis file; or a node's database and journal.",
-        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not.%n",
+        description =
+                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 if the command line is wrong.%n",
         sortOptions = false,
         footer = {
             "",

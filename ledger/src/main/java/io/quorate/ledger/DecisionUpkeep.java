@@ -42,10 +42,14 @@ final class DecisionUpkeep implements Prunings.Released {
         this.end = new DecisionEnd(state, block, events);
     }
 
-    /** @param transactions the transactions of the block */
-    void run(List<Transaction> transactions) {
+    /**
+     * Does the work of one block.
+     *
+     * @param maxBytes it stops early once the changes are larger; the block is then invalid
+     */
+    void run(List<Transaction> transactions, long maxBytes) {
         closeOverdue();
-        Prunings.advance(state, transactions, this);
+        Prunings.advance(state, transactions, maxBytes, this);
     }
 
     private void closeOverdue() {

@@ -61,6 +61,9 @@ public final class Ledger implements Application {
     /** Bounds the lookups that a node does for each submitted transaction, even for refused ones. */
     static final int MAX_REVEALED = 16;
 
+    /** Refusal: a block goes on after its changes and results have exceeded {@link #MAX_RESULT_BYTES}. */
+    public static final String TOO_MANY_RESULTS = "TOO_MANY_RESULTS";
+
     /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
     public static final String TOO_LONG = "TOO_LONG";
 
@@ -117,10 +120,14 @@ public final class Ledger implements Application {
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
     /**
-     * A leader ends its block when the changes and results reach this size. The limits of a block do not bound them: a
-     * vote of 20 bytes may rewrite a decision of 4 KiB, and return its value.
+     * No transaction of a valid block follows changes and results of more than this size, unless it is the only one. The limits in the header
+     * do not bound them: a vote of 20 bytes may rewrite a decision of 4 KiB, and return its value. All nodes must count alike,
+     * so a change to {@link Overlay#bytes} or {@link Receipt#footprint} is a change to the protocol.
      */
-    private static final long PROPOSED_BYTES = 12L << 20;
+    static final long MAX_RESULT_BYTES = 24L << 20;
+
+    /** A leader ends its block at half of the limit, so that the shorter block is valid whatever it changes. */
+    private static final long PROPOSED_BYTES = MAX_RESULT_BYTES / 2;
 
     /**
      * A leader also ends its block at this much {@link Overlay#work}. An operation may read a thousand instances, and one
@@ -218,15 +225,24 @@ public final class Ledger implements Application {
         PastSets.prune(overlay, context.time()).forEach(epoch -> SlashRecords.forget(overlay, epoch));
         Production.count(overlay, context.epoch(), context.proposer());
         List<Event> events = new ArrayList<>();
-        new DecisionUpkeep(overlay, context, events).run(transactions);
+        // A block of one transaction is never too large, so that every transaction fits into some block.
+        long maxBytes = transactions.size() > 1 ? MAX_RESULT_BYTES : Long.MAX_VALUE;
+        new DecisionUpkeep(overlay, context, events).run(transactions, maxBytes);
         TransactionExecutor executor = new TransactionExecutor(overlay, rules, context, events);
         List<Receipt> receipts = new ArrayList<>(transactions.size());
         long receiptBytes = 0;
         for (Transaction transaction : transactions) {
-            boolean full = overlay.bytes() + receiptBytes > PROPOSED_BYTES || overlay.work() > PROPOSED_WORK;
+            long bytes = overlay.bytes() + receiptBytes;
+            boolean full = bytes > PROPOSED_BYTES || overlay.work() > PROPOSED_WORK;
             if (proposing && full && !receipts.isEmpty()) {
                 // The steps above depend on all transactions of the block, so the shorter block begins anew.
                 return execute(parent, context, transactions.subList(0, receipts.size()));
+            }
+            if (bytes > maxBytes) {
+                return new Outcome.Invalid(new Refusal(
+                        TOO_MANY_RESULTS,
+                        "the block goes on after " + receipts.size() + " transactions with " + bytes
+                                + " bytes of changes and results, at most " + maxBytes));
             }
             Receipt receipt = executor.execute(transaction);
             receipts.add(receipt);

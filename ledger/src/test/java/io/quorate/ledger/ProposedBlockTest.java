@@ -10,6 +10,7 @@ import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.LedgerTerms;
@@ -38,6 +39,16 @@ class ProposedBlockTest {
                 chain.time(), deciding.subList(0, proposed.receipts().size()));
         assertThat(checked).isNotEmpty().hasOnlyElementsOfType(Receipt.Ok.class);
         assertThat(proposed.stateRoot()).isEqualTo(chain.root());
+    }
+
+    @Test
+    void aHostileLeadersBlockWithAllTheseVotesIsInvalid() {
+        List<Transaction> deciding = secondVotes("x".repeat(Operation.MAX_VOTE_BYTES));
+
+        assertThat(chain.ledger().execute(chain.state(), next(), deciding))
+                .isInstanceOfSatisfying(
+                        Outcome.Invalid.class,
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.TOO_MANY_RESULTS));
     }
 
     @Test
@@ -70,7 +81,10 @@ class ProposedBlockTest {
 
     private List<Transaction> secondVotes(String firstValue) {
         chain.succeed(ANNA, new Operation.RegisterInstance("a"), new Operation.RegisterInstance("b"));
-        chain.block(chain.time(), votes("a", firstValue));
+        List<Transaction> first = votes("a", firstValue);
+        for (int from = 0; from < first.size(); from += 500) {
+            chain.block(chain.time(), first.subList(from, from + 500));
+        }
         return votes("b", "y");
     }
 
@@ -82,14 +96,17 @@ class ProposedBlockTest {
     }
 
     private Execution propose(List<Transaction> transactions) {
-        BlockContext next = new BlockContext(
+        return (Execution) new GuardedApplication(chain.ledger()).propose(chain.state(), next(), transactions);
+    }
+
+    private BlockContext next() {
+        return new BlockContext(
                 chain.height().next(),
                 new Epoch(1),
                 chain.time(),
                 LedgerTestChain.genesis(chain.time()).validators(),
                 new ValidatorIndex(0),
                 false);
-        return (Execution) new GuardedApplication(chain.ledger()).propose(chain.state(), next, transactions);
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BasePath implements AutoCloseable {
     /** Version of the directory layout that this code reads and writes. */
-    static final int FORMAT = 6;
+    static final int FORMAT = 7;
 
-    /** The format in which each block wrote the state column. It is read as it is, and raised by the first write. */
-    private static final int FORMAT_BEFORE = 5;
+    /** The oldest format that is read as it is, and raised by the first write. Later ones have more columns. */
+    private static final int OLDEST_FORMAT = 5;
 
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate base path ";
@@ -215,7 +216,7 @@ public final class BasePath implements AutoCloseable {
         return pid.isEmpty() ? "unknown" : pid;
     }
 
-    /** Called before the database is written: older programs would take its last checkpoint for the newest state. */
+    /** Called before the database is written: older programs would overlook what its newer columns hold. */
     void raiseFormat() {
         writeDurably(root, FORMAT_FILE, FORMAT_PREFIX + FORMAT + "\n");
     }
@@ -225,7 +226,8 @@ public final class BasePath implements AutoCloseable {
         String known = FORMAT_PREFIX + FORMAT;
         try {
             String found = readSmall(file).strip();
-            if (!found.equals(known) && !found.equals(FORMAT_PREFIX + FORMAT_BEFORE)) {
+            if (IntStream.rangeClosed(OLDEST_FORMAT, FORMAT)
+                    .noneMatch(format -> found.equals(FORMAT_PREFIX + format))) {
                 throw new StorageException("base path " + root + " has format '" + found + "' but this program knows '"
                         + known + "': use the version of quorate that wrote it, or choose another --base-path");
             }

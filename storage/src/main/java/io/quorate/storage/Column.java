@@ -25,6 +25,8 @@ enum Column {
     EPOCHS("epochs"),
     /** Epoch 8, view 8, kind 1 to a certificate of the evidence window. */
     ARCHIVE("archive"),
+    /** Height 8, block id 32 to a block of this epoch that was not final when the signing journal had too many. */
+    UNFINAL("unfinal"),
     /** The application's keys and values, without the newest: see {@link RecentState}. */
     STATE("state"),
     /** Height 8 to what the block changed in the state, if {@code STATE} lacks it: see {@link StateLog}. */

@@ -4,6 +4,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Location;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
@@ -40,6 +41,14 @@ final class Records {
         return ByteBuffer.allocate(2 * Long.BYTES + 1)
                 .put(key(certificate.round()))
                 .put((byte) certificate.kind().code())
+                .array();
+    }
+
+    /** The key of a block that is not final. Several may have one height. */
+    static byte[] key(Block block) {
+        return ByteBuffer.allocate(Long.BYTES + Hash.SIZE)
+                .put(key(block.height()))
+                .put(block.id().hash().toBytes())
                 .array();
     }
 

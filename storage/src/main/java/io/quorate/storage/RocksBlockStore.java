@@ -60,6 +60,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Number of old blocks that are removed in one write batch. */
     private static final int REMOVAL_BATCH = 64;
 
+    /** Number of blocks that are not final and are read at a time. */
+    private static final int UNFINAL_PAGE = 64;
+
     private final Database database;
     private final StateIndex index;
     private final RecentState recent;
@@ -277,12 +280,13 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 Location location = new Location(block.height(), place++);
                 changes.put(Column.TRANSACTIONS, transaction.id().hash().toBytes(), Records.encode(location));
             }
-            for (Certificate held : commit.held()) {
-                changes.put(Column.ARCHIVE, Records.key(held), StoredForms.encode(held));
-            }
+            archive(changes, commit.held());
             commit.next().ifPresent(next -> {
                 changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
                 pruneCertificates(changes, next);
+                if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
+                    changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
+                }
             });
             changes.put(Column.RECENT, height, log);
             changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
@@ -292,6 +296,38 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         unsynced = true;
         head = Optional.of(new Head(block, epoch));
         listener.accept(commit);
+    }
+
+    @Override
+    public void archive(List<Certificate> certificates, List<Block> unfinal) {
+        try (Database.Changes changes = database.new Changes()) {
+            archive(changes, certificates);
+            unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
+            changes.write();
+        }
+        unsynced = true;
+    }
+
+    @Override
+    public void unfinal(Consumer<Block> reader) {
+        List<Block> page = unfinalFrom(Records.key(Height.ZERO));
+        while (!page.isEmpty()) {
+            page.forEach(reader);
+            byte[] last = Records.key(page.get(page.size() - 1));
+            page = unfinalFrom(Arrays.copyOf(last, last.length + 1));
+        }
+    }
+
+    private List<Block> unfinalFrom(byte[] key) {
+        return database.from(Column.UNFINAL, key, UNFINAL_PAGE).stream()
+                .map(bytes -> decode(Column.UNFINAL, bytes, StoredForms::block))
+                .toList();
+    }
+
+    private static void archive(Database.Changes changes, List<Certificate> certificates) {
+        for (Certificate held : certificates) {
+            changes.put(Column.ARCHIVE, Records.key(held), StoredForms.encode(held));
+        }
     }
 
     /**

@@ -26,7 +26,7 @@ class BasePathTest {
                         .as(made.toString())
                         .isEqualTo("rwx------");
             }
-            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate base path 6\n");
+            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate base path 7\n");
         }
         BasePath.open(path).close();
     }

@@ -3,8 +3,10 @@ package io.quorate.storage;
 import static io.quorate.storage.StoredSamples.CHAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Location;
@@ -12,6 +14,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
@@ -114,13 +117,51 @@ class RocksBlockStoreTest {
                 for (int i = 0; i < 20; i++) {
                     Certificate held = StoredSamples.certificate(random);
                     all.add(held);
-                    store.commit(holding(chain.next(), List.of(held), Optional.empty()));
+                    if (i % 2 == 0) {
+                        store.commit(holding(chain.next(), List.of(held), Optional.empty()));
+                    } else {
+                        store.archive(List.of(held), List.of());
+                    }
                 }
             }
             all.sort(Comparator.comparing(Certificate::round).thenComparing(Certificate::kind));
             try (RocksBlockStore store = open(base)) {
                 assertThat(store.certificates(Round.GENESIS, 100)).isEqualTo(all);
                 assertThat(store.certificates(all.get(7).round(), 5)).isEqualTo(all.subList(7, 12));
+            }
+        }
+    }
+
+    @Test
+    void archivedBlocksOutlastARestartAndEndWithTheirEpoch() {
+        StoredSamples.Chain chain = new StoredSamples.Chain(4);
+        StoredSamples.Chain other = new StoredSamples.Chain(5);
+        List<Block> unfinal =
+                Stream.generate(other::next).limit(200).map(Commit::block).toList();
+        try (BasePath base = BasePath.open(directory)) {
+            Commit genesis = chain.next();
+            try (RocksBlockStore store = open(base)) {
+                store.commit(genesis);
+                store.archive(List.of(), unfinal);
+            }
+            try (RocksBlockStore store = open(base)) {
+                List<Block> read = new ArrayList<>();
+                store.unfinal(read::add);
+                assertThat(read).isEqualTo(unfinal);
+
+                Commit last = chain.next();
+                BlockStore.EpochStart first = genesis.next().orElseThrow();
+                store.commit(holding(
+                        last,
+                        List.of(),
+                        Optional.of(new BlockStore.EpochStart(
+                                first.epoch().next(),
+                                last.block().id(),
+                                last.block().height(),
+                                first.time(),
+                                first.stateRoot(),
+                                first.set()))));
+                store.unfinal(block -> fail("%s is still there", block));
             }
         }
     }

@@ -66,14 +66,16 @@ public final class Prunings {
     /**
      * Drops the next parts: a fixed number plus twice as many as the block's transactions can have created, so the
      * queue always shrinks in the long run.
+     *
+     * @param maxBytes it stops early once the overlay is larger; the caller must then discard the overlay
      */
-    public static void advance(Overlay overlay, List<Transaction> transactions, Released released) {
+    public static void advance(Overlay overlay, List<Transaction> transactions, long maxBytes, Released released) {
         Bounds bounds = Bounds.of(overlay);
         long first = bounds.first;
         int dropped = bounds.dropped;
         int all = budget(transactions);
         int budget = all;
-        while (first < bounds.next && budget > 0) {
+        while (first < bounds.next && budget > 0 && overlay.bytes() <= maxBytes) {
             Decision decision = decisionAt(overlay, first);
             int parts = partsOf(decision);
             int until = Math.min(parts, dropped + budget);

@@ -78,7 +78,7 @@ public final class Overlay implements ReadableState {
         return value.isPresent() ? value.get().length : 0;
     }
 
-    /** Estimated memory of the changes. */
+    /** Estimated memory of the changes. The validity of a block depends on it. */
     public long bytes() {
         return bytes;
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.http;
 
+import io.quorate.node.memory.ByteBudget;
 import java.time.Duration;
 
 /**

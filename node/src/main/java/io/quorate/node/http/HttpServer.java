@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.AcceptLimit;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.quorate.node.memory.ByteBudget;
 
 /**
  * A WebSocket decoder that gives back the buffer of a long frame. Netty keeps that buffer as long as it holds one byte of

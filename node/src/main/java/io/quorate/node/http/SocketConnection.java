@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public final class FairQueue<K> {
     private final int maxTasks;
-    private final long maxBytes;
+    private final ByteBudget memory;
     private final Map<K, Backlog> senders = new HashMap<>();
     private final Map<AddressRange, Network> networks = new HashMap<>();
     private int tasks;
@@ -30,10 +30,10 @@ public final class FairQueue<K> {
     private long virtualTime;
     private long added;
 
-    /** Creates an empty queue with these limits. */
-    public FairQueue(int maxTasks, long maxBytes) {
+    /** Creates an empty queue with these limits. It must be the only user of {@code memory}. */
+    public FairQueue(int maxTasks, ByteBudget memory) {
         this.maxTasks = maxTasks;
-        this.maxBytes = maxBytes;
+        this.memory = memory;
     }
 
     /**
@@ -84,16 +84,18 @@ public final class FairQueue<K> {
             own.finish = Math.max(virtualTime, own.finish) + cost;
             own.tasks.addLast(new Waiting(task, cost, own.finish, added++));
             count(own, 1, task.bytes());
-            while (tasks > maxTasks || bytes > maxBytes) {
-                victims.add(dropNewestOfLargest());
+            while (!memory.resize(bytes)) {
+                victims.add(dropNewestOfLargest(true));
+            }
+            while (tasks > maxTasks) {
+                victims.add(dropNewestOfLargest(false));
             }
         }
         victims.forEach(victim -> victim.dropped().run());
         return !victims.contains(task);
     }
 
-    private Task dropNewestOfLargest() {
-        boolean byBytes = bytes > maxBytes;
+    private Task dropNewestOfLargest(boolean byBytes) {
         Network fullest = networks.values().stream()
                 .max(Comparator.comparingLong(network -> byBytes ? network.bytes : network.tasks))
                 .orElseThrow();
@@ -131,6 +133,7 @@ public final class FairQueue<K> {
 
     private Task removed(Backlog from, Waiting waiting) {
         count(from, -1, -waiting.task().bytes());
+        memory.resize(bytes);
         return waiting.task();
     }
 

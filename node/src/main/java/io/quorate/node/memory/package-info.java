@@ -1,3 +1,3 @@
-/** Collections of bounded size. Depends on nothing. */
+/** Collections of bounded size, and the budgets of their memory. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.memory;

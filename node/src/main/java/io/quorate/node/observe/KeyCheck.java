@@ -27,6 +27,7 @@ public final class KeyCheck {
     private final VotingKeys held;
     private final Supplier<Optional<ValidatorAccount.Keys>> registered;
     private volatile boolean wrong;
+    private NodeSigning last = NodeSigning.NO_VALIDATOR;
 
     /**
      * Creates a check that has found nothing yet.
@@ -40,6 +41,7 @@ public final class KeyCheck {
 
     /** Compares the keys. An old state may name an old key, so only a node that has caught up is found at fault. */
     public void check(ReplicaSnapshot snapshot, List<PeerSummary> peers, boolean finalizing) {
+        logStart(NodeSigning.of(snapshot.signing()));
         ValidatorSet set = snapshot.epoch().set();
         boolean lacks = !held.held().isEmpty()
                 && held.in(set).isEmpty()
@@ -61,6 +63,14 @@ public final class KeyCheck {
             wrong = true;
             LOG.warn("this validator {}; {}", NodeSigning.WRONG_KEY.text(), ADVICE);
         }
+    }
+
+    /** Says why a validator does not vote yet, and when it does. */
+    private void logStart(NodeSigning now) {
+        if (now != last && (now.isStarting() || (last.isStarting() && now == NodeSigning.SIGNING))) {
+            LOG.info("this validator {}", now.text());
+        }
+        last = now;
     }
 
     /** The key that the chain names for this node's account, if the node was found to lack it. */

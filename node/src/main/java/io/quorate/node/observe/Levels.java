@@ -17,6 +17,7 @@ import java.util.function.DoubleSupplier;
  * @param inboundPeers peers that connected to this node
  * @param outboundPeers peers that this node connected to
  * @param memoryBytes Java heap in use
+ * @param unverifiedBytes memory of messages and requests that wait to be verified and used
  */
 public record Levels(
         DoubleSupplier finalityHeight,
@@ -29,4 +30,5 @@ public record Levels(
         DoubleSupplier mempoolBytes,
         DoubleSupplier inboundPeers,
         DoubleSupplier outboundPeers,
-        DoubleSupplier memoryBytes) {}
+        DoubleSupplier memoryBytes,
+        DoubleSupplier unverifiedBytes) {}

@@ -154,6 +154,10 @@ public final class NodeMetrics implements AutoCloseable {
         gauge("mempool.transactions", "Transactions that are pending", levels.mempoolTransactions());
         bytes("mempool.bytes", "Bytes of the transactions that are pending", levels.mempoolBytes());
         bytes("consensus.memory.usage.bytes", "Java heap in use, of the whole node", levels.memoryBytes());
+        bytes(
+                "unverified.bytes",
+                "Bytes of messages and requests that wait to be verified and used",
+                levels.unverifiedBytes());
         peers("inbound", levels.inboundPeers());
         peers("outbound", levels.outboundPeers());
     }

@@ -20,6 +20,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameDecoder;
 import io.quorate.node.p2p.connection.MessageCodec;
@@ -106,6 +107,7 @@ final class Connector implements AutoCloseable {
             Identity identity,
             NetworkConfig config,
             MessageCodec codec,
+            ByteBudget partialMemory,
             PeerNetwork.Listener listener,
             PeerTable peerTable,
             Reputation reputation,
@@ -146,7 +148,7 @@ final class Connector implements AutoCloseable {
                         dialer::wake,
                         System::nanoTime),
                 new SendBudget(SendBudget.BYTES),
-                new PartialMessages(System::nanoTime),
+                new PartialMessages(partialMemory, System::nanoTime),
                 penalties,
                 dialer::wake);
     }

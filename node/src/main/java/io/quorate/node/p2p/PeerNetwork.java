@@ -1,6 +1,7 @@
 package io.quorate.node.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.node.p2p.discovery.PeerBook;
@@ -67,6 +68,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     private final Identity identity;
     private final NetworkConfig config;
     private final MessageCodec codec;
+    private final ByteBudget partialMemory;
     private final SecureRandom random = new SecureRandom();
     private final PeerBook book;
     private final PeerTable peerTable;
@@ -85,8 +87,13 @@ public final class PeerNetwork implements Network, AutoCloseable {
         }
     }
 
-    /** Creates a network that is not started yet. It uses no sockets, threads or files. */
-    public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec) {
+    /**
+     * Creates a network that is not started yet. It uses no sockets, threads or files.
+     *
+     * @param partialMemory the memory for partly received messages
+     */
+    public PeerNetwork(Identity identity, NetworkConfig config, MessageCodec codec, ByteBudget partialMemory) {
+        this.partialMemory = partialMemory;
         this.identity = identity;
         this.config = config;
         this.codec = codec;
@@ -102,8 +109,8 @@ public final class PeerNetwork implements Network, AutoCloseable {
      * @throws IOException with a line that tells the operator what to do, if the node can't listen on the address
      */
     public void start(Listener listener) throws IOException {
-        Connector started =
-                new Connector(identity, config, codec, listener, peerTable, reputation, book, random, this::penalize);
+        Connector started = new Connector(
+                identity, config, codec, partialMemory, listener, peerTable, reputation, book, random, this::penalize);
         connector = started;
         files = config.directory().map(directory -> PeerFiles.open(directory, book, reputation));
         started.start();

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.http.ByteBudget;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import java.util.Optional;
 

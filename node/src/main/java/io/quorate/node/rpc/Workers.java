@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.memory.FairQueue;
 import io.quorate.node.transport.Origin;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class Workers implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timers;
 
     public Workers(int threads, int queued) {
-        waiting = new FairQueue<>(queued, Long.MAX_VALUE);
+        waiting = new FairQueue<>(queued, new ByteBudget(0));
         // Each task here runs the next waiting call. If the queue is full, it has a task for each of them already.
         calls = new ThreadPoolExecutor(
                 threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queued), named("rpc-call"));

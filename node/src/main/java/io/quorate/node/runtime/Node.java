@@ -5,6 +5,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -103,6 +104,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public ValidatorKeyring votingKeys() {
         return parts.keys.validator();
+    }
+
+    @Override
+    public UnverifiedMemory unverified() {
+        return parts.unverified;
     }
 
     @Override

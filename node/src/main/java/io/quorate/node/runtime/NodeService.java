@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -137,6 +138,9 @@ public interface NodeService {
     default int shedding() {
         return 1;
     }
+
+    /** The budget that requests share with the messages of peers. */
+    UnverifiedMemory unverified();
 
     /** The names of validators. */
     ValidatorNames names();

@@ -8,6 +8,7 @@ import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -53,6 +54,7 @@ import java.util.function.BooleanSupplier;
 public final class StoppedNode implements NodeService, AutoCloseable {
     private static final String STOPPED = "this node " + NodeSigning.STOPPED.text();
 
+    private final UnverifiedMemory unverified = new UnverifiedMemory(0);
     private final Genesis genesis;
     private final Resources resources;
     private final BlockStore store;
@@ -112,6 +114,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorKeyring votingKeys() {
         return ValidatorKeyring.fixed(Optional.empty());
+    }
+
+    @Override
+    public UnverifiedMemory unverified() {
+        return unverified;
     }
 
     @Override

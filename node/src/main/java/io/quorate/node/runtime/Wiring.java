@@ -11,6 +11,8 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.observe.ClockLog;
 import io.quorate.node.observe.DiskReserve;
 import io.quorate.node.observe.HaltObserver;
@@ -132,6 +134,7 @@ final class Wiring {
     final CompletableFuture<Height> halted = new CompletableFuture<>();
 
     final Inbox inbox = new Inbox();
+    final UnverifiedMemory unverified;
     private final PeerLog peerLog = new PeerLog(System::nanoTime);
     private final VerifierPool verifierPool;
     private final ValidatorSlots slots;
@@ -144,6 +147,7 @@ final class Wiring {
      */
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
+        this.unverified = new UnverifiedMemory(genesis.limits().bytes());
         BasePath base = resources.add(BasePath.open(config.storage().basePath()));
         this.keys = keySource.get();
         SignatureScheme scheme = Chains.votes(genesis);
@@ -180,7 +184,7 @@ final class Wiring {
         LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
         this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
         this.verifierPool = resources.add(new VerifierPool(
-                new Ingress(verifier, keys.validator()::holds, certified),
+                new Ingress(verifier, keys.validator()::holds, certified, unverified.of(Holder.NEXT_EPOCH)::resize),
                 inbox,
                 certified,
                 network::stranger,
@@ -190,6 +194,7 @@ final class Wiring {
                 isValidator,
                 shedding::factor,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
+                unverified,
                 System::nanoTime));
         this.stallDetector = new StallDetector(
                 names,
@@ -377,7 +382,8 @@ final class Wiring {
             return new PeerNetwork(
                     new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::shown),
                     settings,
-                    MessageCodec.within(Limits.of(genesis, scheme)));
+                    MessageCodec.within(Limits.of(genesis, scheme)),
+                    unverified.of(Holder.PARTIAL_MESSAGES));
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }
@@ -414,7 +420,8 @@ final class Wiring {
                 () -> published.snapshot().pendingBytes(),
                 () -> network.peers().stream().filter(PeerInfo::inbound).count(),
                 () -> network.peers().stream().filter(peer -> !peer.inbound()).count(),
-                () -> runtime.totalMemory() - runtime.freeMemory());
+                () -> runtime.totalMemory() - runtime.freeMemory(),
+                unverified::used);
     }
 
     private long inactiveValidators() {

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.util.ReferenceCountUtil;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;

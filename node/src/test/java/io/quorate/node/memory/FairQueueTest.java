@@ -34,7 +34,7 @@ class FairQueueTest {
 
     @Test
     void aSingleTaskWaitsForAtMostOneTaskOfABusyPeer() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         add(queue, EVE, "e1", 5, 1);
         add(queue, EVE, "e2", 5, 1);
         add(queue, EVE, "e3", 5, 1);
@@ -47,7 +47,7 @@ class FairQueueTest {
 
     @Test
     void aPeerWithExpensiveTasksIsServedLessOften() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         for (int i = 1; i <= 4; i++) {
             add(queue, EVE, "e" + i, 30, 1);
             add(queue, BOB, "b" + i, 10, 1);
@@ -61,7 +61,7 @@ class FairQueueTest {
     /** Keys cost nothing, so a peer may send each of its tasks under a new one. */
     @Test
     void everNewPeersWithExpensiveTasksDoNotKeepAPeerWaiting() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         for (int i = 1; i <= 6; i++) {
             add(queue, BOB, "b" + i, 10, 1);
         }
@@ -77,7 +77,7 @@ class FairQueueTest {
     /** One owner of a network has as many addresses as it likes. */
     @Test
     void manySendersOfOneNetworkDoNotKeepAnotherWaiting() {
-        FairQueue<PeerId> queue = new FairQueue<>(20, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(20, new ByteBudget(1_000));
         for (int i = 1; i <= 20; i++) {
             add(queue, new PeerId("host " + i), "busy", "e" + i, 1, 1);
         }
@@ -92,14 +92,14 @@ class FairQueueTest {
 
     @Test
     void aFullQueueDropsTheNewestTaskOfTheLargestPeer() {
-        FairQueue<PeerId> queue = new FairQueue<>(3, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(3, new ByteBudget(1_000));
         add(queue, EVE, "e1", 1, 1);
         add(queue, EVE, "e2", 1, 1);
         add(queue, EVE, "e3", 1, 1);
         add(queue, BOB, "b1", 1, 1);
         assertThat(dropped).containsExactly("e3");
 
-        FairQueue<PeerId> bytes = new FairQueue<>(100, 10);
+        FairQueue<PeerId> bytes = new FairQueue<>(100, new ByteBudget(10));
         add(bytes, BOB, "b2", 1, 1);
         add(bytes, EVE, "e4", 1, 6);
         add(bytes, BOB, "b3", 1, 1);
@@ -109,7 +109,7 @@ class FairQueueTest {
 
     @Test
     void forgettingAPeerDropsItsTasks() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         add(queue, EVE, "e1", 1, 1);
         add(queue, BOB, "b1", 1, 1);
 
@@ -122,7 +122,7 @@ class FairQueueTest {
 
     @Test
     void oneLongTaskDisplacesAsManyShortOnesAsItNeeds() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 10);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(10));
         for (int i = 1; i <= 8; i++) {
             add(queue, EVE, "e" + i, 1, 1);
         }
@@ -133,7 +133,7 @@ class FairQueueTest {
 
     @Test
     void peersWithoutTasksAreForgotten() {
-        FairQueue<PeerId> queue = new FairQueue<>(100, 1_000);
+        FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         for (int i = 0; i < 50; i++) {
             add(queue, new PeerId("stranger " + i), "s" + i, 5, 1);
         }

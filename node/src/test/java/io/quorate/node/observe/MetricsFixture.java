@@ -21,7 +21,8 @@ final class MetricsFixture {
                 () -> 300,
                 () -> 1,
                 () -> 2,
-                () -> 1_000));
+                () -> 1_000,
+                () -> 0));
         return metrics;
     }
 

@@ -47,6 +47,7 @@ class NodeMetricsTest {
             "consensus_inactive_validators",
             "mempool_transactions",
             "mempool_bytes",
+            "unverified_bytes",
             "network_peers",
             "network_bytes_total",
             "gossip_duplicates_total",

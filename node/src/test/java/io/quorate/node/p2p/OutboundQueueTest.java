@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.OutboundQueue.Offer;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
@@ -201,7 +202,7 @@ class OutboundQueueTest {
     void reassemblyRestoresChunkedMessages() {
         long seed = 7;
         Random random = new Random(seed);
-        PartialMessages partial = new PartialMessages(() -> 0);
+        PartialMessages partial = new PartialMessages(new ByteBudget(24L << 20), () -> 0);
         Reassembly reassembly =
                 new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> true, task -> {});
         for (int round = 0; round < 200; round++) {

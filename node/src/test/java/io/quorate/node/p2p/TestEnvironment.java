@@ -1,5 +1,6 @@
 package io.quorate.node.p2p;
 
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.PartialMessages;
 import io.quorate.node.p2p.connection.Traffic;
@@ -43,7 +44,7 @@ final class TestEnvironment {
                 new PeerExchange(
                         new OwnRecord(own, listen, List.of(), config.reservedOnly()), book, () -> {}, System::nanoTime),
                 new SendBudget(SendBudget.BYTES),
-                new PartialMessages(System::nanoTime),
+                new PartialMessages(new ByteBudget(24L << 20), System::nanoTime),
                 (peer, peerFault, reason) -> {},
                 () -> {});
     }

@@ -3,6 +3,7 @@ package io.quorate.node.p2p;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -51,7 +52,7 @@ public final class TestPeer implements AutoCloseable {
     private final PeerNetwork network;
 
     private TestPeer(Identity identity, NetworkConfig config, MessageCodec codec) throws IOException {
-        network = new PeerNetwork(identity, config, codec);
+        network = new PeerNetwork(identity, config, codec, new ByteBudget(24L << 20));
         network.start(new Recorder());
     }
 

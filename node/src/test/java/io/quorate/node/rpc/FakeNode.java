@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -75,6 +76,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A node without consensus. Its chain grows by {@link #seal}, and the test decides the outcome of each transaction. */
@@ -90,6 +92,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     public static final ChainId CHAIN = new ChainId(Sha256.hash("fake".getBytes(StandardCharsets.US_ASCII)));
 
+    private final UnverifiedMemory unverified = new UnverifiedMemory(1 << 20);
     private final List<Block> chain = new ArrayList<>();
     private final List<List<Receipt>> receipts = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
@@ -270,6 +273,11 @@ public final class FakeNode implements NodeService, BlockStore {
                                 keys.account().publicKey(),
                                 new VotingPower(1)))
                         .toList());
+    }
+
+    @Override
+    public UnverifiedMemory unverified() {
+        return unverified;
     }
 
     @Override
@@ -659,4 +667,12 @@ public final class FakeNode implements NodeService, BlockStore {
     public void sync() {
         throw new IllegalStateException("the RPC never writes");
     }
+
+    @Override
+    public void archive(List<Certificate> certificates, List<Block> unfinal) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void unfinal(Consumer<Block> reader) {}
 }

@@ -2,8 +2,8 @@ package io.quorate.node.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.SocketPeer;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.rpc.feed.SubscriptionMethods;

@@ -3,8 +3,8 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.HttpLimits;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import io.quorate.node.http.ByteBudget;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

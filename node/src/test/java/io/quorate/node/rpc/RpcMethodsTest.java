@@ -9,7 +9,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Commitment;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
-import io.quorate.node.http.ByteBudget;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.StoredForms;

@@ -7,7 +7,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
-import io.quorate.node.http.ByteBudget;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;

@@ -7,6 +7,8 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.NetworkConfig;
 import io.quorate.node.p2p.PeerInfo;
@@ -185,7 +187,8 @@ public final class ByzantineNode implements Network {
                         .withBootnodes(List.of(Multiaddr.parse(arguments[5])))
                         .withNames(keys.id(), "byzantine")
                         .withDirectory(directory.resolve("net")),
-                MessageCodec.within(Limits.of(genesis, scheme)));
+                MessageCodec.within(Limits.of(genesis, scheme)),
+                new ByteBudget(24L << 20));
     }
 
     private void run(Genesis genesis, Signer signer) throws IOException {
@@ -205,6 +208,7 @@ public final class ByzantineNode implements Network {
                 () -> true,
                 () -> 1,
                 1,
+                new UnverifiedMemory(1 << 20),
                 System::nanoTime);
         Replica replica = new Replica(
                 new ReplicaConfig(genesis, new MempoolConfig(1_000, 1 << 20, 1_000)),

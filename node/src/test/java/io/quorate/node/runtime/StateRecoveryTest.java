@@ -127,7 +127,7 @@ class StateRecoveryTest {
         try (BasePath base = BasePath.open(directory)) {
             assertThat(format).hasContent("quorate base path 5");
             open(base).close();
-            assertThat(format).hasContent("quorate base path 6");
+            assertThat(format).hasContent("quorate base path 7");
         }
     }
 

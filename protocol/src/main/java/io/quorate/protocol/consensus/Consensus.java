@@ -74,6 +74,9 @@ public final class Consensus {
     /** Whether this replica must not vote, even if it is a validator. */
     private boolean votingStopped;
 
+    /** The last round in which an earlier process may have cast votes that nobody has told this one of. */
+    private Round uncertainUpTo = Round.GENESIS;
+
     /**
      * Creates the state machine at a finalized head. Call {@link #restore} for each entry of the journal, then {@link
      * #start}.
@@ -205,8 +208,13 @@ public final class Consensus {
         progress();
     }
 
-    /** Resumes voting in the current view. */
-    public void resumeVoting() {
+    /**
+     * Resumes voting in the current view.
+     *
+     * @param uncertain up to this round it neither proposes nor finalizes, since that could contradict a lost vote
+     */
+    public void resumeVoting(Round uncertain) {
+        uncertainUpTo = uncertain;
         votingStopped = false;
         dirty = true;
         ViewState current = epoch.view(epoch.current());
@@ -438,7 +446,10 @@ public final class Consensus {
 
     private boolean tryPropose() {
         ViewState state = epoch.view(epoch.current());
-        if (!epoch.leads(epoch.current()) || !state.canSend(VoteKind.NOTARIZE) || state.sent(VoteKind.NULLIFY)) {
+        if (!epoch.leads(epoch.current())
+                || !state.canSend(VoteKind.NOTARIZE)
+                || state.sent(VoteKind.NULLIFY)
+                || isUncertain(state)) {
             return false;
         }
         Proposer.Plan plan = proposer.plan(epoch, now, effects.pending(), pacemaker.isUrgent());
@@ -508,9 +519,14 @@ public final class Consensus {
     }
 
     private void castFinalize(ViewState state, Certificate notarization) {
-        if (started && !votingStopped && Voter.mayFinalize(epoch, state)) {
+        if (started && !votingStopped && Voter.mayFinalize(epoch, state) && !isUncertain(state)) {
             cast(state, notarization.subject().as(VoteKind.FINALIZE));
         }
+    }
+
+    private boolean isUncertain(ViewState state) {
+        // consensus.md, Before the first vote of a process
+        return !epoch.round(state.view()).isAfter(uncertainUpTo);
     }
 
     private boolean cast(ViewState state, Subject subject) {

@@ -84,6 +84,11 @@ public final class ConsensusState {
         return epoch.round(epoch.finalized());
     }
 
+    /** The highest round in which this replica signs nothing any more: it is final, or below the window. */
+    public Round closed() {
+        return epoch.round(epoch.closed());
+    }
+
     /** Whether a certificate with this subject is held. */
     public boolean holds(Subject subject) {
         return subject.round().epoch().equals(epoch.epoch())
@@ -100,7 +105,16 @@ public final class ConsensusState {
 
     /** The held certificates from the view of the highest finalization on, lowest view first. */
     public List<Certificate> certificates() {
-        return epoch.from(epoch.finalized()).stream()
+        return certificatesFrom(epoch.finalized());
+    }
+
+    /** The held certificates from the highest {@linkplain #closed closed} view on, lowest view first. */
+    public List<Certificate> recentCertificates() {
+        return certificatesFrom(epoch.closed());
+    }
+
+    private List<Certificate> certificatesFrom(View view) {
+        return epoch.from(view).stream()
                 .flatMap(state -> epoch.certificates(state.view()).stream())
                 .toList();
     }

@@ -98,6 +98,12 @@ final class EpochState {
         views.headMap(keep, false).clear();
     }
 
+    /** The highest view in which this replica signs nothing any more: it is final, or below the window. */
+    View closed() {
+        View left = new View(Math.max(0, current.number() - ConsensusConfig.WINDOW - 1));
+        return left.isAfter(finalized) ? left : finalized;
+    }
+
     /** Whether votes and proposals of a view are accepted. See consensus.md, Windows. */
     boolean admits(View view) {
         return keeps(view) && Math.abs(view.number() - current.number()) <= ConsensusConfig.WINDOW;
@@ -138,8 +144,7 @@ final class EpochState {
 
     /** The undecided views whose votes and proposals are accepted, lowest first; a copy. */
     Collection<ViewState> open() {
-        View before = current.number() > ConsensusConfig.WINDOW ? current.plus(-ConsensusConfig.WINDOW - 1) : View.ZERO;
-        return views.tailMap(before.isAfter(finalized) ? before : finalized, false).values().stream()
+        return views.tailMap(closed(), false).values().stream()
                 .takeWhile(state -> admits(state.view()))
                 .toList();
     }

@@ -38,7 +38,7 @@ final class Voter {
     static boolean mayFinalize(EpochState epoch, ViewState state) {
         // consensus.md, Notarization: whether it notarized, or holds the block, does not matter
         return epoch.self().isPresent()
-                && state.view().isAfter(epoch.finalized())
+                && state.view().isAfter(epoch.closed())
                 && !state.sent(VoteKind.NULLIFY)
                 && state.canSend(VoteKind.FINALIZE)
                 && !state.leaderEquivocated();

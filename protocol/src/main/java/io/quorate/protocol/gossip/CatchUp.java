@@ -56,7 +56,7 @@ public final class CatchUp {
     private static final int MAX_AHEAD = 4 * RANGE;
 
     /** Maximum memory of waiting blocks. Further blocks are dropped, and fetched by id once they are proven. */
-    private static final long WAITING_BYTES = 32L << 20;
+    public static final long WAITING_BYTES = 32L << 20;
 
     /** Maximum number of unproven claims that are remembered; the oldest is dropped. */
     private static final int CLAIMS = 64;

@@ -19,7 +19,6 @@ import java.util.function.ToLongFunction;
  */
 final class HeldMessages {
     static final int MESSAGES = 1_024;
-    static final long BYTES = 24L << 20;
 
     /** Votes are held for this many epochs ahead. A node that is further behind catches up by blocks instead. */
     private static final int NEXT_EPOCHS = 2;
@@ -30,6 +29,7 @@ final class HeldMessages {
     private static final int EPOCHS_OF_BLOCKS = 256;
 
     private final Map<PeerId, PeerMessages> byPeer = new LinkedHashMap<>();
+    private final Ingress.Memory memory;
     private long arrivals;
     private int count;
     private long bytes;
@@ -49,6 +49,10 @@ final class HeldMessages {
         private long bytes;
     }
 
+    HeldMessages(Ingress.Memory memory) {
+        this.memory = memory;
+    }
+
     /** Whether a message of a future epoch is worth holding; {@code latest} is the latest epoch whose set is known. */
     static boolean isUseful(Epoch epoch, Epoch latest, Message message) {
         long ahead = epoch.number() - latest.number();
@@ -65,7 +69,7 @@ final class HeldMessages {
         while (count > MESSAGES) {
             evictFromLargest(held -> held.messages.size());
         }
-        while (bytes > BYTES) {
+        while (!memory.resize(bytes)) {
             evictFromLargest(held -> held.bytes);
         }
     }
@@ -97,6 +101,7 @@ final class HeldMessages {
         from.bytes -= message.bytes();
         count--;
         bytes -= message.bytes();
+        memory.resize(bytes);
         if (from.messages.isEmpty()) {
             byPeer.remove(message.from());
         }
@@ -112,6 +117,7 @@ final class HeldMessages {
         byPeer.clear();
         count = 0;
         bytes = 0;
+        memory.resize(0);
         return all;
     }
 
@@ -123,6 +129,7 @@ final class HeldMessages {
         if (held != null) {
             count -= held.messages.size();
             bytes -= held.bytes;
+            memory.resize(bytes);
         }
     }
 

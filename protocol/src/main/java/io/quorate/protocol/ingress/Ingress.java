@@ -17,9 +17,12 @@ import java.util.function.Predicate;
  * <p>Runs on other threads than the replica's, so that invalid messages cost the replica nothing. Thread-safe.
  */
 public final class Ingress {
+    /** The memory for held messages where no budget is given, as in a simulation. */
+    static final long HELD_BYTES = 24L << 20;
+
     private final MessageVerifier verifier;
     private final Knowledge replica;
-    private final HeldMessages held = new HeldMessages();
+    private final HeldMessages held;
 
     /**
      * What a replica knows already, so that messages about it are not verified again. May be slightly out of date: then
@@ -39,12 +42,24 @@ public final class Ingress {
         Round finalized();
     }
 
+    /** The memory that held messages may take. */
+    public interface Memory {
+        /** Reports that they take this many bytes now; false if that is too many. Never false for fewer than before. */
+        boolean resize(long bytes);
+    }
+
+    /** The entrance of a replica that shares its memory with nothing else. */
+    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica) {
+        this(verifier, own, replica, bytes -> bytes <= HELD_BYTES);
+    }
+
     /**
      * The entrance of one replica.
      *
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
-    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica) {
+    public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, Memory memory) {
+        this.held = new HeldMessages(memory);
         this.verifier = new MessageVerifier(verifier, own);
         this.replica = replica;
     }

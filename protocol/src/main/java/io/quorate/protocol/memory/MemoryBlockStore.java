@@ -12,6 +12,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A block store in memory. A crash of the process keeps every commit; a power loss keeps the synced commits
@@ -36,6 +40,14 @@ public final class MemoryBlockStore implements BlockStore {
     private final Map<TransactionId, Location> locations = new LinkedHashMap<>();
     /** The state values that each commit since the last sync replaced, oldest commit first. */
     private final Deque<Map<StateKey, Optional<byte[]>>> undo = new ArrayDeque<>();
+
+    /** The certificates that were archived since the last sync. */
+    private final List<Certificate> archived = new ArrayList<>();
+
+    /** The archived blocks. A {@link #copy} lacks them: no simulation has that many blocks that are not final. */
+    private final Map<BlockId, Block> unfinal = new LinkedHashMap<>();
+
+    private final List<Block> unsyncedUnfinal = new ArrayList<>();
 
     /** An empty store on a disk of its own. */
     public MemoryBlockStore() {
@@ -62,6 +74,8 @@ public final class MemoryBlockStore implements BlockStore {
         for (int i = 0; i < lost; i++) {
             revert(commits.remove(commits.size() - 1), undo.removeLast());
         }
+        archived.clear();
+        unsyncedUnfinal.clear();
         undo.clear();
     }
 
@@ -73,6 +87,9 @@ public final class MemoryBlockStore implements BlockStore {
     /** Replaces the content of the disk, as when an older copy of it is restored. */
     public void restore(List<Commit> copy) {
         commits.clear();
+        unfinal.clear();
+        unsyncedUnfinal.clear();
+        archived.clear();
         ids.clear();
         epochs.clear();
         state.clear();
@@ -123,6 +140,15 @@ public final class MemoryBlockStore implements BlockStore {
         return height != null && height.number() < commits.size() - undo.size();
     }
 
+    /** The subjects of the certificates of a round that are stored and synced. */
+    public List<Subject> durableCertificates(Round round) {
+        return copy().stream()
+                .flatMap(commit -> commit.held().stream())
+                .map(Certificate::subject)
+                .filter(subject -> subject.round().equals(round))
+                .toList();
+    }
+
     private Optional<Commit> at(Height height) {
         return height.number() < commits.size() ? Optional.of(commits.get((int) height.number())) : Optional.empty();
     }
@@ -154,12 +180,12 @@ public final class MemoryBlockStore implements BlockStore {
 
     @Override
     public List<Certificate> certificates(Round from, int limit) {
-        return commits.stream()
-                .flatMap(commit -> commit.held().stream())
+        TreeSet<Certificate> found =
+                new TreeSet<>(Comparator.comparing(Certificate::round).thenComparing(Certificate::kind));
+        Stream.concat(commits.stream().flatMap(commit -> commit.held().stream()), archived.stream())
                 .filter(certificate -> certificate.round().compareTo(from) >= 0)
-                .sorted(Comparator.comparing(Certificate::round).thenComparing(Certificate::kind))
-                .limit(limit)
-                .toList();
+                .forEach(found::add);
+        return found.stream().limit(limit).toList();
     }
 
     @Override
@@ -214,9 +240,45 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     @Override
+    public void archive(List<Certificate> certificates, List<Block> blocks) {
+        disk.write(() -> {
+            archived.addAll(certificates);
+            unsyncedUnfinal.addAll(blocks);
+        });
+    }
+
+    @Override
+    public void unfinal(Consumer<Block> reader) {
+        Epoch current = epochs.lastKey();
+        Stream.concat(unfinal.values().stream(), unsyncedUnfinal.stream())
+                .filter(block -> block.header().epoch().equals(current))
+                .sorted(Comparator.comparing(Block::height))
+                .toList()
+                .forEach(reader);
+    }
+
+    @Override
     public void sync() {
-        if (!undo.isEmpty()) {
-            disk.write(undo::clear);
+        if (!undo.isEmpty() || !archived.isEmpty() || !unsyncedUnfinal.isEmpty()) {
+            disk.write(this::flush);
         }
+    }
+
+    /** The archived certificates join those of the last commit, so that a {@link #copy} has them. */
+    private void flush() {
+        undo.clear();
+        unsyncedUnfinal.forEach(block -> unfinal.put(block.id(), block));
+        unsyncedUnfinal.clear();
+        Commit last = commits.remove(commits.size() - 1);
+        archived.addAll(0, last.held());
+        commits.add(new Commit(
+                last.block(),
+                last.receipts(),
+                last.changes(),
+                last.events(),
+                last.finalization(),
+                last.next(),
+                archived));
+        archived.clear();
     }
 }

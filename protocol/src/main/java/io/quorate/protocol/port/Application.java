@@ -42,8 +42,8 @@ public interface Application {
     /**
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
      * the transaction has expired, expires too far in the future, or was executed already. {@code execute} returns
-     * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, or more than {@link
-     * #MAX_ACCUSATIONS} transactions hold evidence.
+     * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
+     * #MAX_ACCUSATIONS} transactions hold evidence, or the results take more memory than the application allows.
      */
     Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction);
 

@@ -15,6 +15,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
@@ -24,8 +25,8 @@ import java.util.stream.LongStream;
  * operator may remove old blocks, but genesis and each epoch's last block are kept. These always have a finalization,
  * which is enough to prove the validator set of any epoch (see {@code protocol.receipt}).
  *
- * <p>Reads may come from any thread and see whole commits only. {@link #commit} and {@link #sync} must be called from
- * the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
+ * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive} and {@link #sync} must
+ * be called from the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
  */
 public interface BlockStore {
     /** The highest finalized block, and the epoch of the next one; empty before genesis. */
@@ -101,6 +102,17 @@ public interface BlockStore {
 
     /** Writes all changes of one finalized block in one atomic batch. Readable at once; durable after {@link #sync}. */
     void commit(Commit commit);
+
+    /**
+     * Takes over what is too much for the signing journal. Readable at once; durable after {@link #sync}.
+     *
+     * @param certificates are added to the stored {@link #certificates}
+     * @param unfinal blocks of the current epoch that are not final; kept until the epoch ends
+     */
+    void archive(List<Certificate> certificates, List<Block> unfinal);
+
+    /** Passes the blocks that were {@linkplain #archive archived} in this epoch to {@code reader}, lowest first. */
+    void unfinal(Consumer<Block> reader);
 
     /** Makes all commits so far durable, including those of an earlier process. */
     void sync();

@@ -35,7 +35,7 @@ public interface SigningJournal {
 
     /**
      * Durably replaces all entries by these: the floor first, then live votes, certificates, blocks and evidence. The
-     * caller makes sure that dropped entries are not needed any more, because finality above them is durable.
+     * caller makes sure that dropped entries are not needed any more, or are durable in the block store.
      */
     void replace(List<Entry> live);
 

@@ -36,17 +36,20 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Performs the actions of consensus through the ports. Messages wait in the outbox until the step's sync. */
 final class ConsensusEffects implements Effects {
-    /** Maximum number of certificates that wait to be stored with the next commit; the oldest are dropped. */
+    /** Maximum number of certificates that wait to be stored with the next commit. Then they are stored without one. */
     private static final int MAX_UNARCHIVED = 4_096;
+
+    /** Of more blocks than this, the journal leaves the empty ones to the store. Only the others have a limit in memory. */
+    private static final int JOURNALED_BLOCKS = 1_024;
 
     /** Size of written blocks after which the journal is compacted even if nothing became final. */
     private static final long STORED_BYTES = 128L << 20;
@@ -62,7 +65,7 @@ final class ConsensusEffects implements Effects {
     /** Kept even without a key, so that a validator that runs without its key for a while does not forget its votes. */
     private final SafetyRules safetyRules = new SafetyRules();
 
-    private final Deque<Certificate> unarchived = new ArrayDeque<>();
+    private final List<Certificate> unarchived = new ArrayList<>();
     private final EpochSigner signer;
     private final VoteSigner voteSigner;
     private final Outbox outbox;
@@ -160,23 +163,36 @@ final class ConsensusEffects implements Effects {
     /** Makes the step durable with one sync. If the journal is full, it is compacted to its live entries. */
     void sync(ConsensusState now) {
         journal.sync();
-        // Without new finality, compacting removes only evicted blocks, but no votes or certificates.
-        if (journal.isFull() && (storedBytes > STORED_BYTES || !replacedAt.equals(Optional.of(now.finalized())))) {
-            replacedAt = Optional.of(now.finalized());
+        // While the floor stays, compacting removes only evicted blocks, but no votes or certificates.
+        if (journal.isFull() && (storedBytes > STORED_BYTES || !replacedAt.equals(Optional.of(now.closed())))) {
+            replacedAt = Optional.of(now.closed());
             replace(now);
         }
     }
 
     private void replace(ConsensusState now) {
-        // consensus.md, Persist before send: records are dropped only below a durable finalization
+        // consensus.md, Persist before send: a certificate or block leaves the journal only below a durable
+        // finalization, or once it is durable in the store
+        List<Block> blocks = now.journaled();
+        Map<Boolean, List<Block>> leaves = blocks.stream()
+                .collect(Collectors.partitioningBy(block ->
+                        blocks.size() > JOURNALED_BLOCKS && block.transactions().isEmpty()));
+        List<Block> leaving = leaves.getOrDefault(true, List.of());
+        if (now.closed().isAfter(now.finalized()) || !leaving.isEmpty()) {
+            archive(leaving);
+        }
         replicaPorts.store().sync();
-        raiseFloor(now.finalized());
-        journal.replace(live(now));
+        raiseFloor(now.closed());
+        journal.replace(live(now, leaves.getOrDefault(false, List.of())));
         storedBytes = 0;
     }
 
     /** The journal entries that a replica needs to continue from here. */
     List<Entry> live(ConsensusState now) {
+        return live(now, now.journaled());
+    }
+
+    private List<Entry> live(ConsensusState now, List<Block> blocks) {
         List<Entry> live = new ArrayList<>();
         // The floor may be above finality: importing a signing history sets it above all rounds in that safetyRules.
         live.add(new Entry.Floor(safetyRules.floor()));
@@ -185,8 +201,8 @@ final class ConsensusEffects implements Effects {
                 .ifPresent(epoch -> live.add(new Entry.Silenced(epoch)));
         safetyRules.resumed().forEach(round -> live.add(new Entry.Resumed(round)));
         safetyRules.votes().forEach(vote -> live.add(new Entry.Signed(vote)));
-        now.journaled().forEach(block -> live.add(new Entry.Stored(block)));
-        now.certificates().forEach(certificate -> live.add(new Entry.Held(certificate)));
+        blocks.forEach(block -> live.add(new Entry.Stored(block)));
+        now.recentCertificates().forEach(certificate -> live.add(new Entry.Held(certificate)));
         evidenceGossip.pooled().forEach(evidence -> live.add(new Entry.Accused(evidence)));
         return live;
     }
@@ -272,9 +288,14 @@ final class ConsensusEffects implements Effects {
 
     private void keep(Certificate certificate) {
         if (unarchived.size() == MAX_UNARCHIVED) {
-            unarchived.removeFirst();
+            archive(List.of());
         }
-        unarchived.addLast(certificate);
+        unarchived.add(certificate);
+    }
+
+    private void archive(List<Block> unfinal) {
+        replicaPorts.store().archive(List.copyOf(unarchived), unfinal);
+        unarchived.clear();
     }
 
     @Override

@@ -86,7 +86,7 @@ final class KeyGuard {
     /** Lets consensus vote as soon as enough validators have answered. */
     void trySigning(BlockTime now) {
         if (startup.tryBegin(consensus.state(), now)) {
-            consensus.resumeVoting();
+            consensus.resumeVoting(startup.uncertainUpTo());
         }
     }
 

@@ -65,6 +65,9 @@ public final class Replica implements Ingress.Knowledge {
     /** Maximum distance from the head of a block that a stranger serves. Blocks above a gap wait in memory and journal. */
     static final int STRANGERS_BLOCKS_AHEAD = 4_096;
 
+    /** Number of certificates that are read from the store at a time. A round has at most three. */
+    private static final int ARCHIVE_PAGE = 64;
+
     private final ReplicaPorts replicaPorts;
     private final Verifier verifier;
     private final Outbox outbox;
@@ -213,6 +216,7 @@ public final class Replica implements Ingress.Knowledge {
             consensus.restore(stored.block());
         } else if (entry instanceof SigningJournal.Entry.Floor floor) {
             effects.raiseFloor(floor.round());
+            restoreArchived(floor.round());
         } else if (entry instanceof SigningJournal.Entry.Accused accused) {
             evidenceGossip.restore(accused.evidence());
         } else if (entry instanceof SigningJournal.Entry.Silenced silenced) {
@@ -220,6 +224,24 @@ public final class Replica implements Ingress.Knowledge {
         } else if (entry instanceof SigningJournal.Entry.Resumed resumed) {
             effects.resume(resumed.round());
         }
+    }
+
+    /** Restores what the store keeps for the journal: the certificates from finality to the floor, and empty blocks. */
+    private void restoreArchived(Round floor) {
+        // consensus.md, Persist before send
+        Round from = consensus.state().finalized();
+        boolean more = floor.isAfter(from);
+        while (more) {
+            List<Certificate> page = replicaPorts.store().certificates(from, ARCHIVE_PAGE).stream()
+                    .filter(certificate -> !certificate.round().isAfter(floor))
+                    .toList();
+            page.forEach(consensus::restore);
+            more = page.size() == ARCHIVE_PAGE;
+            if (more) {
+                from = page.get(ARCHIVE_PAGE - 1).round();
+            }
+        }
+        replicaPorts.store().unfinal(consensus::restore);
     }
 
     /**

@@ -76,6 +76,7 @@ final class StartupGuard {
     private boolean listens;
     private int viewsHeard;
     private Round lastRound = Round.GENESIS;
+    private Round uncertainUpTo = Round.GENESIS;
     private Optional<Epoch> silencedIn = Optional.empty();
 
     /** What one validator has answered so far. */
@@ -115,6 +116,11 @@ final class StartupGuard {
 
     boolean isSigning() {
         return state == SigningState.SIGNING;
+    }
+
+    /** The last round in which a lost journal may have held votes that only a validator without an answer knows. */
+    Round uncertainUpTo() {
+        return uncertainUpTo;
     }
 
     /**
@@ -226,8 +232,17 @@ final class StartupGuard {
         if (state == SigningState.ASKING && isToldEnough(consensus, now)) {
             // On a new chain all validators start together, so there is nobody to listen to.
             boolean isNew = headAtStart.number() == 0 && !remembers && !journalIncomplete && !isBehind;
+            if (!isNew
+                    && (!remembers || journalIncomplete)
+                    && !isAloneAQuorum(consensus)
+                    && !haveAllAnswered(consensus)) {
+                // The earlier process may have been one view ahead of the others.
+                uncertainUpTo = new Round(
+                        consensus.round().epoch(), consensus.round().view().next());
+            }
             answeredAt = now;
-            state = listens && !isNew ? SigningState.LISTENING : SigningState.SIGNING;
+            boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
+            state = listens && !isNew && !hasListened ? SigningState.LISTENING : SigningState.SIGNING;
             ticks = 0;
             viewsHeard = 0;
         } else if (state == SigningState.LISTENING && (viewsHeard >= VIEWS || ticks >= listeningTicks(consensus))) {
@@ -238,10 +253,37 @@ final class StartupGuard {
         return isSigning();
     }
 
+    /** Whether more blocks have become final since the start than the votes of an earlier process explain. */
+    private boolean hasCaughtUpBlocks(ConsensusState consensus) {
+        return consensus.head().height().number() - headAtStart.number() > VIEWS;
+    }
+
+    /** A founder that has lost its disk is alone in the set of genesis, and would make a second history. */
+    private boolean mayHaveLaterSet(ConsensusState consensus, BlockTime now) {
+        return listens && consensus.endsEpoch(now) && isAloneAQuorum(consensus);
+    }
+
+    /** The only validator believes its own disk until blocks come from others. It waits no longer than it would listen. */
+    private boolean trustsItsBlocks(ConsensusState consensus) {
+        return consensus.epoch().set().size() == 1 && remembers && !hasCaughtUpBlocks(consensus);
+    }
+
+    private static boolean isAloneAQuorum(ConsensusState consensus) {
+        ValidatorSet set = consensus.epoch().set();
+        return consensus
+                .self()
+                .map(Signers.none(set.size())::with)
+                .filter(set::isQuorum)
+                .isPresent();
+    }
+
+    private boolean haveAllAnswered(ConsensusState consensus) {
+        return answered(consensus).count() == consensus.epoch().set().size() - 1;
+    }
+
     /** A vote that the journal has lost may have reached only a stranger, who is not asked and can prove it later. */
     private int listeningTicks(ConsensusState consensus) {
-        boolean old = consensus.head().height().number() - headAtStart.number() > VIEWS;
-        boolean forgetful = !remembers || journalIncomplete || old;
+        boolean forgetful = !remembers || journalIncomplete || hasCaughtUpBlocks(consensus);
         return forgetful && consensus.epoch().set().isQuorum(answered(consensus)) ? FORGETFUL_TICKS : LONG_TICKS;
     }
 
@@ -266,19 +308,18 @@ final class StartupGuard {
         if (self.isEmpty()) {
             return false;
         }
-        Signers onlySelf = Signers.none(set.size()).with(self.get());
-        Signers answered = answered(consensus).with(self.get());
-        if (!set.isQuorum(answered)) {
+        if (!set.isQuorum(answered(consensus).with(self.get()))) {
             quorumAt = Optional.empty();
             return false;
         }
-        // A founder that has lost its disk is alone in the set of genesis, and would make a second history.
-        if (listens && consensus.endsEpoch(now) && set.isQuorum(onlySelf) && ticksAtHead < OUTDATED_TICKS) {
+        if (mayHaveLaterSet(consensus, now)
+                && ticksAtHead < (trustsItsBlocks(consensus) ? LONG_TICKS : OUTDATED_TICKS)) {
             return false;
         }
         int since = quorumAt.orElse(ticks);
         quorumAt = Optional.of(since);
-        int wait = set.isQuorum(onlySelf) ? LONG_TICKS : !remembers || journalIncomplete || isBehind ? DOUBT_TICKS : 0;
-        return answered.count() == set.size() || ticks - since >= wait;
+        int wait =
+                isAloneAQuorum(consensus) ? LONG_TICKS : !remembers || journalIncomplete || isBehind ? DOUBT_TICKS : 0;
+        return haveAllAnswered(consensus) || ticks - since >= wait;
     }
 }

@@ -18,7 +18,7 @@ class HeldMessagesTest {
     private static final PeerId CHARLIE = new PeerId("12D3charlie");
     private static final PeerId DAVE = new PeerId("12D3dave");
 
-    private final HeldMessages held = new HeldMessages();
+    private final HeldMessages held = new HeldMessages(bytes -> bytes <= Ingress.HELD_BYTES);
 
     private static Held message(PeerId from, int number, long bytes) {
         return new Held(new Epoch(2), from, new Message.VoteRequest(Round.of(2, number)), bytes);
@@ -63,7 +63,7 @@ class HeldMessagesTest {
 
     @Test
     void aMessageLargerThanTheBufferIsDropped() {
-        assertThat(add(BOB, 1, HeldMessages.BYTES + 1)).isEqualTo(1);
+        assertThat(add(BOB, 1, Ingress.HELD_BYTES + 1)).isEqualTo(1);
         assertThat(held.count()).isZero();
     }
 

@@ -66,6 +66,7 @@ final class Solo implements Network {
 
     Application application = new LogApplication();
     boolean hasKey = true;
+    boolean listens;
     /**
      * Whether all other validators answer at each start that they have no votes of this one, so that it may sign at
      * once.
@@ -115,7 +116,8 @@ final class Solo implements Network {
                 hasKey ? VotingKeys.of(TestChain.signer(self)) : VotingKeys.of(),
                 account,
                 observer());
-        Replica created = new Replica(new ReplicaConfig(chain.genesis, mempool), replicaPorts, verifier);
+        Replica created = new Replica(
+                new ReplicaConfig(chain.genesis, mempool).withDoppelgangerCheck(listens), replicaPorts, verifier);
         created.start(clock);
         replica = Optional.of(created);
         ingress = Optional.of(new Ingress(verifier, TestChain.signer(self).publicKey()::equals, created));

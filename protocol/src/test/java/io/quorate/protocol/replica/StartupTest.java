@@ -392,4 +392,48 @@ class StartupTest {
 
         assertThat(solo.cast()).containsExactly(notarize);
     }
+
+    /** Only the validator that has not answered may know its proposal, or its nullify. */
+    @Test
+    void withALostJournalAndAnAnswerMissingItNeitherProposesNorFinalizesForTwoViews() {
+        Solo solo = new Solo(chain, chain.leader(2));
+        solo.othersAnswer = false;
+        int[] others = {other(solo, 1), other(solo, 2), other(solo, 3)};
+        solo.start().propose(block, 1, 0).certify(Solo.finalizes(1, 0, block), others);
+        solo.answerHistory(others[0], round(1)).answerHistory(others[1], round(1));
+        ticks(solo, 8);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+
+        Block third = chain.block(block, 3, 700);
+        Block fourth = chain.block(third, 4, 900);
+        solo.fire(Timer.Idle.class).fire(Timer.ViewEnd.class).certify(nullifies(2), others);
+        solo.propose(third, 3, 1).certify(notarizes(3, 1, third), others);
+        solo.propose(fourth, 4, 3).certify(notarizes(4, 3, fourth), others);
+
+        assertThat(solo.cast())
+                .containsExactly(
+                        nullifies(2), notarizes(3, 1, third), notarizes(4, 3, fourth), Solo.finalizes(4, 3, fourth));
+    }
+
+    /** An old copy of a founder's disk. The blocks show that the chain went on, perhaps with others. */
+    @Test
+    void aSingleValidatorThatGetsBlocksFromOthersWaitsForMore() {
+        TestChain alone = new TestChain(Duration.ofHours(1), 1);
+        Solo solo = new Solo(alone, 0);
+        solo.listens = true;
+        solo.journal.replace(List.of(new SigningJournal.Entry.Signed(alone.vote(0, nullifies(1)))));
+        solo.clock = solo.clock.plus(Duration.ofHours(2));
+        solo.start();
+        Block last = alone.root;
+        for (int view = 2; view <= 5; view++) {
+            last = alone.block(last, view, 500L * view);
+            int parentView = view == 2 ? 0 : view - 1;
+            solo.propose(last, view, parentView).certify(Solo.finalizes(view, parentView, last), 0);
+        }
+
+        ticks(solo, 270);
+        assertThat(state(solo)).isEqualTo(SigningState.ASKING);
+        ticks(solo, 60);
+        assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
+    }
 }

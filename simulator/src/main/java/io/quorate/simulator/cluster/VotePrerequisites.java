@@ -12,6 +12,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks that a node's disk has the certificates and blocks that justify a vote. Reads the stores directly,
@@ -90,8 +91,8 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
 
     private Optional<String> gap(Subject vote) {
         for (View view = vote.view().plus(-1); view.isAfter(vote.parentView()); view = view.plus(-1)) {
-            if (!journal.certificates()
-                    .contains(Subject.nullify(new Round(vote.round().epoch(), view)))) {
+            Round round = new Round(vote.round().epoch(), view);
+            if (!of(round).contains(Subject.nullify(round))) {
                 return Optional.of("the nullification of view " + view);
             }
         }
@@ -102,8 +103,11 @@ public record VotePrerequisites(MemorySigningJournal journal, MemoryBlockStore s
         return stored().filter(subject -> subject.round().equals(round)).isPresent();
     }
 
+    /** The certificates of a round that a restart restores: from the journal, and up to its floor from the store. */
     private List<Subject> of(Round round) {
-        return journal.certificates().stream()
+        Stream<Subject> archived =
+                round.isAfter(journal.floor()) ? Stream.empty() : store.durableCertificates(round).stream();
+        return Stream.concat(journal.certificates().stream(), archived)
                 .filter(subject -> subject.round().equals(round))
                 .toList();
     }

@@ -170,7 +170,7 @@ class DuplicateKeyTest {
 
     /** It cannot know whether others have joined since. If so, they find it within a minute. */
     @Test
-    void aSoleValidatorWhoseEpochIsOverWaitsForBlocksBeforeItMakesItsOwn() {
+    void aSoleValidatorWithoutAJournalWhoseEpochIsOverWaitsForBlocksBeforeItMakesItsOwn() {
         Cluster cluster = new Cluster(Cluster.scenario(8, "1..5ms", 0, 20_000, 1));
         cluster.node(0).configure(config -> config.withDoppelgangerCheck(true));
         cluster.runFor(Duration.ofMinutes(1));
@@ -179,6 +179,18 @@ class DuplicateKeyTest {
         assertThat(cluster.votes(0)).isEmpty();
 
         cluster.runUntil(Duration.ofSeconds(10), () -> cluster.height(0) >= 1);
+    }
+
+    @Test
+    void aSoleValidatorWithItsJournalOnlyListensHoweverLongItWasDown() {
+        Cluster cluster = new Cluster(Cluster.scenario(8, "1..5ms", 0, 20_000, 1));
+        cluster.node(0).configure(config -> config.withDoppelgangerCheck(true));
+        cluster.start(0).runUntil(Duration.ofSeconds(10), () -> cluster.height(0) >= 3);
+        long height = cluster.height(0);
+        cluster.stop(0);
+        cluster.runFor(Duration.ofMinutes(5));
+
+        cluster.start(0).runUntil(Duration.ofSeconds(12), () -> cluster.height(0) > height);
     }
 
     @Test

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 /**
  * Explores everything that can happen to three honest replicas of four, within bounds. Each sent message arrives at
  * any later time or never. Each view's timers fire at any time or never. The fourth validator is Byzantine: it leads
- * one view, and may send any of its messages to anybody at any time. One replica may crash once.
+ * one view, and may send any of its messages to anybody at any time. One replica may crash once, or lose its
+ * disk.
  *
  * <p>Sent messages stay available, so a global state consists of the states of the three replicas. {@link
  * ReplicaStates} finds those by running the real replica. A global step is a step of one replica, and is possible if

@@ -31,7 +31,14 @@ record ExplorerBounds(
         /** Between two steps, or in a step after its changes are durable but before any message is sent. */
         AROUND_A_STEP,
         /** Also before each disk call. */
-        AT_ANY_CALL
+        AT_ANY_CALL,
+        /**
+         * Between two steps, and the replica returns with an empty disk or any earlier copy of it. The Byzantine validator
+         * tells it of no vote, and one honest validator of all that it had sent.
+         */
+        DISK_LOST,
+        /** The same, but only the honest validator that does not answer holds those votes. */
+        DISK_LOST_UNTOLD
     }
 
     /** How finely message arrivals are explored. */
@@ -119,6 +126,10 @@ record ExplorerBounds(
     }
 
     boolean crashes() {
-        return crash != Crash.NEVER;
+        return crash == Crash.AROUND_A_STEP || crash == Crash.AT_ANY_CALL;
+    }
+
+    boolean losesDisk() {
+        return crash == Crash.DISK_LOST || crash == Crash.DISK_LOST_UNTOLD;
     }
 }

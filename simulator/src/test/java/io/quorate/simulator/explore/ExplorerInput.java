@@ -36,6 +36,15 @@ sealed interface ExplorerInput {
     /** An event happens, and the replica crashes before one of its disk calls. */
     record DieWithin(ExplorerInput first, int call, DiskRemains diskRemains) implements ExplorerInput {}
 
+    /** The operator copies the replica's disk. */
+    record CopyDisk() implements ExplorerInput {}
+
+    /** The replica loses its disk, and restarts with the copy, or with an empty disk if there is none. */
+    record LoseDisk() implements ExplorerInput {}
+
+    /** A quorum answers the restarted replica. The honest validator in it has finalized this view, and holds no vote up to it. */
+    record Answered(int finalized) implements ExplorerInput {}
+
     /** Describes the event in words. */
     default String describe(Statements statements) {
         if (this instanceof Proposed proposed) {

@@ -6,8 +6,10 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
@@ -23,6 +25,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.cluster.VotePrerequisites;
 import java.time.Duration;
@@ -52,6 +55,9 @@ final class ExplorerReplica implements Network, Observer {
     private final VotePrerequisites votePrerequisites = new VotePrerequisites(journal, store);
     /** Whether the next start asks the others for its votes. Otherwise it trusts its journal, and signs at once. */
     boolean asks;
+
+    /** The votes that it sent before its disk was replaced. The new disk may lack what they rest on. */
+    private List<Subject> olderThanDisk = List.of();
 
     private Replica replica;
     private BlockTime clock;
@@ -190,6 +196,18 @@ final class ExplorerReplica implements Network, Observer {
         replica = open();
     }
 
+    /** Replaces the disk by an older copy. The next start is later, so that the replica would propose another block. */
+    void replaceDisk(List<SigningJournal.Entry> oldJournal, List<BlockStore.Commit> oldBlocks) {
+        journal.restore(oldJournal);
+        store.restore(oldBlocks);
+        if (honest) {
+            olderThanDisk = checker.sentBy(validator);
+            checker.isBackAt(validator, store.height());
+        }
+        wait(Duration.ofMillis(100));
+        asks = true;
+    }
+
     /** Kills the replica before one of its next disk calls, counted from 0. */
     void killBefore(int call) {
         disk.killAfter(2L * call);
@@ -216,8 +234,16 @@ final class ExplorerReplica implements Network, Observer {
         message.carriedVote()
                 .filter(one -> honest && one.validator().number() == validator)
                 .ifPresent(one -> {
-                    checker.sent(validator, one.subject(), journal.isDurable(one.subject()));
-                    checker.sentOn(validator, one.subject(), votePrerequisites.lacking(one.subject()));
+                    boolean old = olderThanDisk.contains(one.subject());
+                    // An old vote of a final round is only relayed, like that of any other validator.
+                    boolean relayed = old
+                            && journal.certificates().stream()
+                                    .anyMatch(held -> held.kind() == VoteKind.FINALIZE
+                                            && !one.subject().round().isAfter(held.round()));
+                    checker.sent(validator, one.subject(), relayed || journal.isDurable(one.subject()));
+                    if (!old) {
+                        checker.sentOn(validator, one.subject(), votePrerequisites.lacking(one.subject()));
+                    }
                 });
     }
 

@@ -2,6 +2,8 @@ package io.quorate.simulator.explore;
 
 import static io.quorate.simulator.explore.ExplorerBounds.Crash.AROUND_A_STEP;
 import static io.quorate.simulator.explore.ExplorerBounds.Crash.AT_ANY_CALL;
+import static io.quorate.simulator.explore.ExplorerBounds.Crash.DISK_LOST;
+import static io.quorate.simulator.explore.ExplorerBounds.Crash.DISK_LOST_UNTOLD;
 import static io.quorate.simulator.explore.ExplorerBounds.Detail.EACH_VOTE;
 import static io.quorate.simulator.explore.ExplorerBounds.Detail.SETTLING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,6 +65,9 @@ class ExplorerTest {
                 .liar(1, 1)
                 .crash(AROUND_A_STEP)
                 .detail(SETTLING)),
+        A_LOST_DISK(ExplorerBounds.views(1).crash(DISK_LOST)),
+        A_LOST_DISK_AND_AN_HONEST_LEADER(ExplorerBounds.views(1).liar(2, 1).crash(DISK_LOST)),
+        A_LOST_DISK_IN_TWO_VIEWS(ExplorerBounds.views(2).liar(3, 1).crash(DISK_LOST)),
         MANGLED_BODIES(ExplorerBounds.views(2).liar(2, 1).withMangledBodies());
 
         @SuppressWarnings("ImmutableEnumChecker") // a record of numbers
@@ -113,6 +118,16 @@ class ExplorerTest {
                 .isTrue();
     }
 
+    /** docs/consensus.md, What remains possible. */
+    @Test
+    void aVoteThatNobodyTellsOfMayBeContradicted() {
+        ExplorerBounds untold = ExplorerBounds.views(1).liar(2, 1).crash(DISK_LOST_UNTOLD);
+        Explorer explorer = new Explorer(untold, new Explorer.SearchLimits(50_000, Long.MAX_VALUE), AUDITED);
+
+        assertThatThrownBy(() -> explorer.explore(ExplorerTest::print))
+                .hasMessageContainingAll("LoseDisk", "Answered", " and then ");
+    }
+
     /** Shows that the exploration can find real bugs. */
     @ParameterizedTest
     @CsvSource({
@@ -129,6 +144,8 @@ class ExplorerTest {
         "PARENT_UNCHECKED, THE_SECOND_LEADER_NAMES_TWO_PARENTS",
         "PROPOSES_ON_THE_LAST_BLOCK, THE_LAST_BLOCK_TWICE",
         "BODY_UNCHECKED, MANGLED_BODIES",
+        "SIGNS_WITHOUT_ASKING, A_LOST_DISK_AND_AN_HONEST_LEADER",
+        "TOLD_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
         "FINAL_ONLY_AFTER_ALL_IS_BACK, A_RESTART_IN_THE_NEXT_EPOCH"
     })
     void aPlantedBugIsFound(PlantedBug bug, Instance instance) {

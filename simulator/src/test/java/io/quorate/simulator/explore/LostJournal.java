@@ -8,7 +8,6 @@ import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.check.Violation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -151,10 +150,7 @@ final class LostJournal {
     }
 
     private void restart(boolean asks) {
-        victim.journal.restore(oldJournal);
-        victim.store.restore(oldBlocks);
-        // At another time it would propose another block.
-        victim.wait(Duration.ofMillis(100));
+        victim.replaceDisk(oldJournal, oldBlocks);
         followAfterTheLoss((from, to, message) -> !isLate(from, to) && isHistory(message));
         victim.asks = asks;
         victim.restart(DiskRemains.ALL);

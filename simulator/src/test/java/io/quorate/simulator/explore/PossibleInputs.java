@@ -40,6 +40,9 @@ final class PossibleInputs {
             DiskRemains.BETWEEN_STEPS.forEach(
                     diskRemains -> edges.add(new Transition(new ExplorerInput.Die(diskRemains), 0, 0, 0, true)));
         }
+        if (explorerBounds.losesDisk()) {
+            recover(edges, replicaState.recovery());
+        }
         if (replicaState.done()) {
             return;
         }
@@ -48,6 +51,19 @@ final class PossibleInputs {
         }
         if (explorerBounds.admits(replicaState.round()) && replicaState.idle()) {
             add(edges, replicaState, new Transition(new ExplorerInput.Idle(), 0, 0, 0, false));
+        }
+    }
+
+    private void recover(List<Transition> edges, DiskLoss.Stage stage) {
+        if (stage == DiskLoss.Stage.NO_COPY) {
+            edges.add(new Transition(new ExplorerInput.CopyDisk(), 0, 0, 0, true));
+        }
+        if (stage == DiskLoss.Stage.NO_COPY || stage == DiskLoss.Stage.COPIED) {
+            edges.add(new Transition(new ExplorerInput.LoseDisk(), 0, 0, 0, true));
+        }
+        // An answer may name any view as final. That adds cases, and hides none.
+        for (int view = 0; stage == DiskLoss.Stage.ASKING && view <= explorerBounds.views(); view++) {
+            edges.add(new Transition(new ExplorerInput.Answered(view), 0, 0, 0, false));
         }
     }
 

@@ -31,6 +31,7 @@ final class ReplicaPlay {
     private final List<ExplorerInput> inputs;
     private final Checker checker;
     private final ExplorerReplica explorerReplica;
+    private final DiskLoss diskLoss;
     private final TreeSet<Integer> votes = new TreeSet<>();
     private final TreeSet<Integer> proposals = new TreeSet<>();
     private final List<Integer> seen = new ArrayList<>();
@@ -59,9 +60,13 @@ final class ReplicaPlay {
         // The explorer checks globally that quorums don't exclude each other, so certificates are not checked here.
         explorerReplica =
                 new ExplorerReplica(explorerChain, checker, number, number, true, peers, this::send, certificate -> {});
+        diskLoss = new DiskLoss(statements, explorerReplica);
         connect();
         ignoresSent = false;
-        inputs.forEach(this::happen);
+        for (ExplorerInput input : inputs) {
+            happen(input);
+            diskLoss.afterEvent();
+        }
     }
 
     private void connect() {
@@ -75,6 +80,8 @@ final class ReplicaPlay {
     private void send(int from, Optional<PeerId> to, Message message) {
         if (message instanceof Message.BlockRequest request) {
             wanted.add(request.block());
+        } else if (message instanceof Message.HistoryRequest request) {
+            diskLoss.asked(request.query());
         }
         boolean own = message.carriedVote()
                 .filter(vote -> vote.validator().number() == number)
@@ -117,6 +124,13 @@ final class ReplicaPlay {
             die(then.diskRemains());
         } else if (explorerInput instanceof ExplorerInput.DieWithin within) {
             dieWithin(within);
+        } else if (explorerInput instanceof ExplorerInput.CopyDisk) {
+            diskLoss.copy();
+        } else if (explorerInput instanceof ExplorerInput.LoseDisk) {
+            diskLoss.lose();
+            restart(DiskRemains.ALL);
+        } else if (explorerInput instanceof ExplorerInput.Answered answered) {
+            diskLoss.answer(answered.finalized(), votes);
         }
     }
 
@@ -273,7 +287,7 @@ final class ReplicaPlay {
         StateFingerprint stateFingerprint = new StateFingerprint(statements, explorerBounds, explorerReplica);
         return Optional.of(new ReplicaState(
                 inputs,
-                stateFingerprint.text(shown, timer + " " + idle, seen, wanted, heard, known),
+                stateFingerprint.text(shown, timer + " " + idle, seen, wanted, heard, known) + "\n" + diskLoss.text(),
                 stateFingerprint.isDone(),
                 stateFingerprint.isSettled(),
                 shown.votes(),
@@ -283,6 +297,7 @@ final class ReplicaPlay {
                 List.copyOf(seen),
                 List.copyOf(heard),
                 died,
+                diskLoss.stage(),
                 round,
                 explorerReplica.replica().snapshot().leader().number(),
                 timer,

@@ -17,6 +17,7 @@ import java.util.List;
  * @param seen the proposals that arrived since its last start
  * @param heard the single votes that arrived since its last start
  * @param died whether it has ever crashed
+ * @param recovery how far it is on the way through the loss of its disk
  * @param round its current round
  * @param leader the leader of that round
  * @param timer whether the timers of its view can still fire
@@ -34,6 +35,7 @@ record ReplicaState(
         List<Integer> seen,
         List<ExplorerInput> heard,
         boolean died,
+        DiskLoss.Stage recovery,
         Round round,
         int leader,
         boolean timer,

@@ -121,10 +121,12 @@ final class StateFingerprint {
 
     /**
      * Whether it matters which single votes arrived. Conflicting votes are written to the journal, which is a disk
-     * call before which the replica could crash.
+     * call before which the replica could crash. And a replica that may not sign yet reacts to them later.
      */
     private boolean mattersWhoWasHeard() {
-        return explorerBounds.isVoteByVote() || explorerBounds.crash() == ExplorerBounds.Crash.AT_ANY_CALL;
+        return explorerBounds.isVoteByVote()
+                || explorerBounds.losesDisk()
+                || explorerBounds.crash() == ExplorerBounds.Crash.AT_ANY_CALL;
     }
 
     /**

@@ -59,7 +59,7 @@ class PlantedBugsTest {
             entry(PlantedBug.FIRST_LOCK_ONLY_IN_THE_JOURNAL, new Catch(Invariant.HONEST_SIGNING, 8)),
             entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.RESTS_ON_DURABLE, 6)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_POWER, new Catch(Invariant.QUORUM, 37)),
-            entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_ACCUSED, 14)),
+            entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_SIGNING, 14)),
             entry(PlantedBug.VOTES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_ACCUSED, 0)),
             entry(PlantedBug.CERTIFICATES_OF_OTHER_EPOCHS, new Catch(Invariant.HONEST_SIGNING, 3)),
             entry(PlantedBug.RESULTS_UNCHECKED, new Catch(Invariant.EQUAL_STATES, 3)),

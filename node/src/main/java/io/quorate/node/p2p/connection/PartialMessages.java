@@ -1,5 +1,6 @@
 package io.quorate.node.p2p.connection;
 
+import io.quorate.node.memory.ByteBudget;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -13,19 +14,19 @@ import java.util.function.LongSupplier;
  * keeps the connection, because being slow is not a fault. Thread-safe.
  */
 public final class PartialMessages {
-    /** The limit: two messages of the largest size that any chain allows. */
-    static final long BYTES = 24L << 20;
-
     /** Maximum time for receiving a message. The largest message needs 1.6 Mbit/s for it. */
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+    private final ByteBudget memory;
     private final LongSupplier nanoClock;
     /** The oldest first. */
     private final Set<Part> parts = new LinkedHashSet<>();
 
     private long bytes;
 
-    public PartialMessages(LongSupplier nanoClock) {
+    /** @param memory has no other user */
+    public PartialMessages(ByteBudget memory, LongSupplier nanoClock) {
+        this.memory = memory;
         this.nanoClock = nanoClock;
     }
 
@@ -57,6 +58,7 @@ public final class PartialMessages {
             synchronized (PartialMessages.this) {
                 if (parts.remove(this)) {
                     bytes -= size;
+                    memory.resize(bytes);
                 }
             }
         }
@@ -74,7 +76,7 @@ public final class PartialMessages {
     }
 
     private void makeRoom() {
-        while (bytes > BYTES) {
+        while (!memory.resize(bytes)) {
             Optional<Part> ofStranger =
                     parts.stream().filter(part -> part.stranger).findFirst();
             drop(ofStranger.orElseGet(() -> parts.iterator().next()));

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.transport.Origin;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class Subscriber {
         return new Message(share);
     }
 
-    /** The caller of one message's calls. It may wait for a minute, so it keeps nothing that no budget counts. Thread-safe. */
+    /** The caller of one message's calls. It may wait for a minute, so it keeps no subscription that has ended. Thread-safe. */
     public final class Message implements Caller {
         private final ByteBudget.Share share;
 

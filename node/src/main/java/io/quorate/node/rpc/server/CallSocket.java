@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.server;
 
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.SocketLimits;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.http.SocketService;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.feed.Feed;

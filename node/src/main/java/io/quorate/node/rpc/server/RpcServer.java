@@ -5,12 +5,13 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.node.dashboard.Dashboard;
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.http.HttpHead;
 import io.quorate.node.http.HttpServer;
 import io.quorate.node.http.HttpService;
 import io.quorate.node.http.SocketService;
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.ErrorCode;
@@ -78,7 +79,7 @@ public final class RpcServer implements AutoCloseable {
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos(), node::shedding);
-        ByteBudget held = new ByteBudget(config.http().heldBytesInAll());
+        ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().heldBytesInAll());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.PeerId;
 import java.util.ArrayDeque;
@@ -30,7 +31,7 @@ final class PacedQueue {
     private static final double NANOS = 1e9;
 
     private final int maxTasks;
-    private final long maxBytes;
+    private final ByteBudget memory;
     private final Pace pace;
     private final LongSupplier nanoClock;
     private final Map<PeerId, Backlog> peers = new HashMap<>();
@@ -72,10 +73,10 @@ final class PacedQueue {
         }
     }
 
-    /** Creates an empty queue, with as much saved as there may be. */
-    PacedQueue(int maxTasks, long maxBytes, Pace pace, LongSupplier nanoClock) {
+    /** Creates an empty queue, with as much saved as there may be. It must be the only user of {@code memory}. */
+    PacedQueue(int maxTasks, ByteBudget memory, Pace pace, LongSupplier nanoClock) {
         this.maxTasks = maxTasks;
-        this.maxBytes = maxBytes;
+        this.memory = memory;
         this.pace = pace;
         this.nanoClock = nanoClock;
         this.earnedUntil = nanoClock.getAsLong();
@@ -91,16 +92,18 @@ final class PacedQueue {
             own.bytes += task.bytes();
             tasks++;
             bytes += task.bytes();
-            while (tasks > maxTasks || bytes > maxBytes) {
-                victims.add(dropNewestOfLargest());
+            while (!memory.resize(bytes)) {
+                victims.add(dropNewestOfLargest(true));
+            }
+            while (tasks > maxTasks) {
+                victims.add(dropNewestOfLargest(false));
             }
             notifyAll();
         }
         victims.forEach(victim -> victim.dropped().run());
     }
 
-    private Task dropNewestOfLargest() {
-        boolean byBytes = bytes > maxBytes;
+    private Task dropNewestOfLargest(boolean byBytes) {
         Map.Entry<PeerId, Backlog> largest = peers.entrySet().stream()
                 .max(Comparator.comparingLong(peer ->
                         byBytes ? peer.getValue().bytes : peer.getValue().tasks.size()))
@@ -113,6 +116,7 @@ final class PacedQueue {
         from.bytes -= task.bytes();
         tasks--;
         bytes -= task.bytes();
+        memory.resize(bytes);
         if (from.tasks.isEmpty()) {
             peers.remove(peer);
             save(from.earned);
@@ -208,6 +212,7 @@ final class PacedQueue {
             gone.ifPresent(known -> {
                 tasks -= known.tasks.size();
                 bytes -= known.bytes;
+                memory.resize(bytes);
                 save(known.earned);
             });
         }

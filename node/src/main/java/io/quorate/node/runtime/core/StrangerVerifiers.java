@@ -1,6 +1,9 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.memory.FairQueue;
+import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.types.Message;
@@ -24,9 +27,6 @@ import java.util.function.Supplier;
 final class StrangerVerifiers implements AutoCloseable {
     /** Maximum messages in each of the two queues. */
     private static final int QUEUE = 4_096;
-
-    /** Maximum bytes in each of the two queues, and of messages that wait for the replica. */
-    private static final long BYTES = 16L << 20;
 
     /** Messages of each stranger per period. All 25 together cannot use up the event loop with these. */
     private static final int MAX_MESSAGES = 80;
@@ -56,7 +56,7 @@ final class StrangerVerifiers implements AutoCloseable {
     private final Beat beat;
     private final CoreShare messageShare;
     private final CoreShare transactionShare;
-    private final FairQueue<PeerId> messages = new FairQueue<>(QUEUE, BYTES);
+    private final FairQueue<PeerId> messages;
     private final PacedQueue transactions;
     private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
     private final ThreadPoolExecutor transactionThread = VerifierPool.pool("stranger-transactions", 1, 2 * QUEUE);
@@ -65,7 +65,7 @@ final class StrangerVerifiers implements AutoCloseable {
     private final PerPeer<PeriodQuota> quotas;
     private final LongSupplier nanoClock;
     /** Bytes of messages that wait for the replica. */
-    private final AtomicLong verifiedBytes = new AtomicLong();
+    private final ByteBudget verifiedBytes;
 
     private final AtomicLong dropped = new AtomicLong();
 
@@ -79,14 +79,18 @@ final class StrangerVerifiers implements AutoCloseable {
             Beat beat,
             Predicate<Transaction> unwanted,
             Supplier<CoreShare> shares,
+            UnverifiedMemory memory,
             LongSupplier nanoClock) {
+        this.messages = new FairQueue<>(QUEUE, memory.of(Holder.STRANGERS_MESSAGES));
+        this.verifiedBytes = memory.of(Holder.STRANGERS_INBOX);
         this.messageShare = shares.get();
         this.transactionShare = shares.get();
         this.beat = beat;
         this.check = check;
         this.unwanted = unwanted;
         this.pace = pace;
-        this.transactions = new PacedQueue(QUEUE, BYTES, pace.ofOneValidator(), nanoClock);
+        this.transactions =
+                new PacedQueue(QUEUE, memory.of(Holder.STRANGERS_TRANSACTIONS), pace.ofOneValidator(), nanoClock);
         this.nanoClock = nanoClock;
         this.quotas = new PerPeer<>(() -> new PeriodQuota(MAX_MESSAGES, nanoClock.getAsLong()));
     }
@@ -172,14 +176,14 @@ final class StrangerVerifiers implements AutoCloseable {
     /** Verifies a message and passes it on; false if it was invalid or dropped. */
     private boolean pass(PeerId from, Message message) {
         long bytes = MessageFootprint.of(message);
-        Runnable release = () -> verifiedBytes.addAndGet(-bytes);
-        boolean room = verifiedBytes.addAndGet(bytes) <= BYTES;
-        if (!room) {
+        if (!verifiedBytes.take(bytes)) {
             dropped.incrementAndGet();
+            return false;
         }
+        Runnable release = () -> verifiedBytes.give(bytes);
         boolean queued = false;
         try {
-            queued = room && check.check(from, message, release);
+            queued = check.check(from, message, release);
         } finally {
             if (!queued) {
                 release.run();

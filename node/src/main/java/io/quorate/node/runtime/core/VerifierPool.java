@@ -1,5 +1,8 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
@@ -34,7 +37,7 @@ import java.util.function.Predicate;
  * StrangerVerifiers}. Blocks that this node requested from strangers have a third pool, so that made-up ones do not
  * delay those of validators.
  *
- * <p>All queues are limited in messages and bytes, because a message may be as long as a block. When a queue is full,
+ * <p>All queues are limited in messages and in bytes ({@link UnverifiedMemory}), because a message may be as long as a block. When a queue is full,
  * or a peer has used up its share, a message is dropped and counted. Its bytes count until the replica takes it.
  * Messages verified on the event loop are short, and only the inbox limits them. Messages of a near future epoch whose
  * validator set is unknown are kept ({@link Ingress}) and verified when that epoch begins.
@@ -49,12 +52,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private static final int STRANGER_BLOCK_PRICE = 2;
     private static final int PEER_SHARE = 1_024;
 
-    /**
-     * Maximum bytes queued for the verifiers and the replica, per lane and per peer. A peer may have two blocks of the
-     * largest size queued. The lanes are separate so that transactions do not displace proposals.
-     */
-    private static final long LANE_BYTES = 32L << 20;
-
+    /** Maximum bytes of one peer that are queued for the verifiers and the replica: two blocks of the largest size. */
     private static final long PEER_BYTES = 24L << 20;
 
     /**
@@ -82,9 +80,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final StrangerVerifiers strangerVerifiers;
     private final Function<PeerId, Optional<Origin>> strangers;
     private final PerPeer<Share> shares;
-    private final AtomicLong consensusBytes = new AtomicLong();
-    private final AtomicLong bulkBytes = new AtomicLong();
-    private final AtomicLong strangerBlockBytes = new AtomicLong();
+    private final UnverifiedMemory memory;
     private final AtomicLong dropped = new AtomicLong();
     private final LongAdder repeated = new LongAdder();
     private final LongSupplier nanoClock;
@@ -119,7 +115,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
             BooleanSupplier isValidator,
             IntSupplier shedding,
             int threads,
+            UnverifiedMemory memory,
             LongSupplier nanoClock) {
+        this.memory = memory;
         this.strangers = strangers;
         this.nanoClock = nanoClock;
         this.shares = new PerPeer<>(() -> new Share(nanoClock.getAsLong()));
@@ -138,6 +136,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                         .orElse(0L)),
                 unwanted,
                 () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator, shedding),
+                memory,
                 nanoClock);
         this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding);
     }
@@ -229,20 +228,25 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private void enqueue(PeerId from, Share share, Message message) {
         Inbox.Lane lane = lane(message);
         long bytes = MessageFootprint.of(message);
-        int messages = share.waiting.incrementAndGet();
-        long bytesOfPeer = share.bytes.addAndGet(bytes);
         boolean strangersBlock = message instanceof Message.BlockResponse
                 && strangers.apply(from).isPresent();
-        AtomicLong laneTotal =
-                strangersBlock ? strangerBlockBytes : lane == Inbox.Lane.CONSENSUS ? consensusBytes : bulkBytes;
+        ByteBudget ofLane = memory.of(
+                strangersBlock
+                        ? Holder.STRANGERS_BLOCKS
+                        : lane == Inbox.Lane.CONSENSUS ? Holder.TRUSTED_CONSENSUS : Holder.TRUSTED_BULK);
         ThreadPoolExecutor pool =
                 strangersBlock ? strangerBlockPool : lane == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool;
-        long bytesOfLane = laneTotal.addAndGet(bytes);
+        if (!ofLane.take(bytes)) {
+            dropped.incrementAndGet();
+            return;
+        }
+        int messages = share.waiting.incrementAndGet();
+        long bytesOfPeer = share.bytes.addAndGet(bytes);
         Runnable release = () -> {
             share.bytes.addAndGet(-bytes);
-            laneTotal.addAndGet(-bytes);
+            ofLane.give(bytes);
         };
-        boolean room = messages <= PEER_SHARE && bytesOfPeer <= PEER_BYTES && bytesOfLane <= LANE_BYTES;
+        boolean room = messages <= PEER_SHARE && bytesOfPeer <= PEER_BYTES;
         Runnable task = () -> {
             boolean queued = false;
             try {

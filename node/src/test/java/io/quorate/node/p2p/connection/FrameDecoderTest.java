@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ class FrameDecoderTest {
     private static final int LONG = 5 * Frame.CHUNK_BYTES + 7;
 
     private final MessageCodec codec = MessageCodec.within(Limits.WIDEST);
-    private final PartialMessages partial = new PartialMessages(() -> 0);
+    private final PartialMessages partial = new PartialMessages(new ByteBudget(24L << 20), () -> 0);
     private final MessageReader reader = new MessageReader(codec, new Traffic(), partial, () -> true, Runnable::run);
     private final FrameDecoder decoder = new FrameDecoder(codec);
     private final EmbeddedChannel channel = new EmbeddedChannel(decoder);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.MessageKind;
 import java.util.ArrayDeque;
@@ -16,13 +17,15 @@ import org.junit.jupiter.api.Test;
 
 /** network.md, Defence: incomplete messages use little memory, and only for a limited time. */
 class PartialMessagesTest {
+    private static final long LIMIT = 24L << 20;
+
     private static final int LONG = 4 << 20;
 
     private final AtomicLong nanos = new AtomicLong();
     /** Tasks queued for the event loop. */
     private final Queue<Runnable> tasks = new ArrayDeque<>();
 
-    private final PartialMessages partial = new PartialMessages(nanos::get);
+    private final PartialMessages partial = new PartialMessages(new ByteBudget(LIMIT), nanos::get);
 
     @Test
     void theOldestMessageOfAStrangerIsDroppedFirst() {
@@ -32,7 +35,7 @@ class PartialMessagesTest {
         for (int i = 0; i < 20; i++) {
             strangers.add(reassembly(true));
             fill(strangers.get(i), LONG - Frame.CHUNK_BYTES);
-            assertThat(partial.bytes()).isLessThanOrEqualTo(PartialMessages.BYTES);
+            assertThat(partial.bytes()).isLessThanOrEqualTo(LIMIT);
         }
 
         assertThat(finish(validator))

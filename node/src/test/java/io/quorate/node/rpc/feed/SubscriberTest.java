@@ -2,8 +2,8 @@ package io.quorate.node.rpc.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.node.http.ByteBudget;
 import io.quorate.node.http.SocketPeer;
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.transport.Clocks;

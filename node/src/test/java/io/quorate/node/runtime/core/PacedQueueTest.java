@@ -3,6 +3,7 @@ package io.quorate.node.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.PeerId;
@@ -19,7 +20,8 @@ class PacedQueueTest {
     private final List<String> dropped = new ArrayList<>();
 
     private PacedQueue queue(int maxTasks, long maxBytes) {
-        return new PacedQueue(maxTasks, maxBytes, new PacedQueue.Pace(() -> 100, () -> 50), () -> nanos);
+        return new PacedQueue(
+                maxTasks, new ByteBudget(maxBytes), new PacedQueue.Pace(() -> 100, () -> 50), () -> nanos);
     }
 
     private static Origin origin(String network, String host) {
@@ -159,10 +161,24 @@ class PacedQueueTest {
 
     @Test
     void waitingEndsWhenATaskCanBePaid() throws InterruptedException {
-        PacedQueue queue = new PacedQueue(10, 10, new PacedQueue.Pace(() -> 1_000, () -> 0), System::nanoTime);
+        PacedQueue queue =
+                new PacedQueue(10, new ByteBudget(10), new PacedQueue.Pace(() -> 1_000, () -> 0), System::nanoTime);
         assertThat(queue.take()).isEmpty();
         add(queue, BOB, Origin.UNKNOWN, "b1", 1);
         queue.take().orElseThrow().run().run();
         assertThat(ran).containsExactly("b1");
+    }
+
+    @Test
+    void aPeerThatLeavesGivesItsMemoryBack() {
+        ByteBudget memory = new ByteBudget(10);
+        PacedQueue queue = new PacedQueue(10, memory, new PacedQueue.Pace(() -> 1, () -> 0), () -> nanos);
+        PeerId peer = new PeerId("leaving");
+        queue.add(peer, Origin.UNKNOWN, new PacedQueue.Task(1, 7, () -> {}, () -> {}));
+        assertThat(memory.used()).isEqualTo(7);
+
+        queue.forget(peer);
+
+        assertThat(memory.used()).isZero();
     }
 }

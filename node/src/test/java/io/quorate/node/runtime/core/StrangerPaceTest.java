@@ -15,6 +15,7 @@ import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.node.config.Chains;
+import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
@@ -64,6 +65,7 @@ class StrangerPaceTest {
                 beats::acquire,
                 futile -> false,
                 () -> new CoreShare(1, () -> false, () -> 1),
+                new UnverifiedMemory(1 << 20),
                 () -> 0)) {
             for (int i = 0; i < 3; i++) {
                 Message one = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i)));

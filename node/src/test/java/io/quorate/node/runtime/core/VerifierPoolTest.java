@@ -12,6 +12,9 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
@@ -67,6 +70,7 @@ class VerifierPoolTest {
     private long nanos = Long.MAX_VALUE - 1_000;
     private final CertifiedSubjects certified = new CertifiedSubjects(() -> sets);
     private final Inbox inbox = new Inbox();
+    private final UnverifiedMemory memory = new UnverifiedMemory(1 << 20);
     private final VerifierPool verifierPool = new VerifierPool(
             new Ingress(Verifier.of(GENESIS, new RecordingScheme(), new RecordingScheme()), key -> false, certified),
             inbox,
@@ -76,6 +80,7 @@ class VerifierPoolTest {
             () -> false,
             () -> 1,
             2,
+            memory,
             () -> nanos);
 
     @AfterEach
@@ -234,6 +239,38 @@ class VerifierPoolTest {
 
         assertThat(verifyingThreads).hasSize(1);
         assertThat(seen.contains(transaction)).isFalse();
+    }
+
+    @Test
+    void aFloodOfRequestsLeavesTheMessagesOfTheNextEpochOnlyTheirReserve() {
+        ByteBudget held = memory.of(Holder.NEXT_EPOCH);
+        Ingress ingress = new Ingress(
+                Verifier.of(GENESIS, new RecordingScheme(), new RecordingScheme()),
+                key -> false,
+                certified,
+                held::resize);
+        assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(ingress.receive(EVE, proposal(2))).isEmpty();
+        }
+        assertThat(held.used()).isPositive().isLessThanOrEqualTo(memory.reserve(Holder.NEXT_EPOCH));
+
+        ingress.forget(EVE);
+        assertThat(held.used()).isZero();
+    }
+
+    @Test
+    void aStrangersMessagesCountInTheBudgetUntilItLeaves() {
+        verificationGate = new CountDownLatch(1);
+        for (int i = 0; i < 20; i++) {
+            verifierPool.receive(EVE, proposal(1));
+        }
+        ByteBudget queued = memory.of(Holder.STRANGERS_MESSAGES);
+        assertThat(queued.used()).isPositive().isLessThanOrEqualTo(Holder.STRANGERS_MESSAGES.limit());
+
+        verifierPool.forget(EVE);
+        assertThat(queued.used()).isZero();
     }
 
     @Test

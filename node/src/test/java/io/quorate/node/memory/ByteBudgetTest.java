@@ -1,4 +1,4 @@
-package io.quorate.node.http;
+package io.quorate.node.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

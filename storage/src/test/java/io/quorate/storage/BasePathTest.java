@@ -92,7 +92,7 @@ class BasePathTest {
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("has format '"
                             + text.substring(0, Math.min(64, text.length())).strip() + "'")
-                    .hasMessageContaining("but this program knows 'quorate base path 6'");
+                    .hasMessageContaining("but this program knows 'quorate base path 7'");
         }
         Files.writeString(directory.resolve("format"), "quorate base path 6\n");
         BasePath.open(directory).close();

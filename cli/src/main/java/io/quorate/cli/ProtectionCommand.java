@@ -232,7 +232,8 @@ record ProtectionCommand(Terminal terminal) {
             return found[0];
         });
         terminal.print(forgotten
-                .map(one -> "this validator forgot what it signed in round " + one + ", and may sign there anew")
+                .map(one -> "this validator forgot what it signed in round " + one
+                        + ", and may sign there anew unless the chain is past it")
                 .orElse(
                         silenced
                                 ? "this validator signs again once it is started"

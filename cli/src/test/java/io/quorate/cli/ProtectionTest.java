@@ -165,6 +165,18 @@ class ProtectionTest {
     }
 
     @Test
+    void aRoundBelowTheFloorCannotBeResumed() {
+        journal(from, floor(1, 4));
+
+        CommandResult refused = CommandResult.of(
+                "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "1/4");
+
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.err()).contains("signs nothing up to round 1/4");
+        assertThat(journal(from)).containsExactly(floor(1, 4));
+    }
+
+    @Test
     void aHistoryOfAnotherChainOrKeyIsRefused() {
         journal(from, floor(1, 4));
         for (Path base : List.of(from, to)) {

@@ -36,6 +36,10 @@ final class Dialer {
 
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
     private static final int MAX_DOUBLINGS = 16;
+
+    /** The longest pause between dials of a validator is this many times shorter than that for other peers. */
+    private static final int VALIDATOR_URGENCY = 8;
+
     private static final int MAX_TARGETS = 4 * PeerBook.MAX_HEARD;
     private static final int DIALS_PER_TICK = 8;
     private static final int MAX_FIXED = 16;
@@ -332,7 +336,8 @@ final class Dialer {
             }
             case DUPLICATE -> target.notBefore = now + delay(0);
             case FAILED -> {
-                target.notBefore = now + delay(target.failures++);
+                boolean validator = book.validators().contains(peer);
+                target.notBefore = now + jittered(backOff(config.times(), target.failures++, validator));
                 book.failed(peer);
             }
             case HOPELESS -> {
@@ -343,9 +348,17 @@ final class Dialer {
     }
 
     private long delay(int failures) {
-        long longest = config.times().redialLongest().toMillis();
-        long doubled = config.times().redialFirst().toMillis() << Math.max(0, Math.min(failures, MAX_DOUBLINGS));
-        return jittered(Duration.ofMillis(Math.max(1, Math.min(longest, doubled))));
+        return jittered(backOff(config.times(), failures, false));
+    }
+
+    /**
+     * The pause after failed dials, without jitter. A validator is dialled more often: one that starts from an old copy of
+     * its disk may wait only 10 s for others (consensus.md, Before the first vote of a process).
+     */
+    static Duration backOff(NetworkConfig.Times times, int failures, boolean validator) {
+        long longest = times.redialLongest().toMillis() / (validator ? VALIDATOR_URGENCY : 1);
+        long doubled = times.redialFirst().toMillis() << Math.max(0, Math.min(failures, MAX_DOUBLINGS));
+        return Duration.ofMillis(Math.max(1, Math.min(longest, doubled)));
     }
 
     /** Multiplies a delay by a random factor of 0.5 to 1.5, so that nodes do not dial in step. */

@@ -151,4 +151,13 @@ class DialerTest {
             var unused = loop.shutdownGracefully();
         }
     }
+
+    @Test
+    void aValidatorThatIsDownIsDialledOftenEnoughToBeFoundWhileItListens() {
+        NetworkConfig.Times times =
+                NetworkConfig.listeningOn(TestPeer.config(0).listen()).times();
+
+        assertThat(Dialer.backOff(times, 1_000, true)).isLessThan(Duration.ofSeconds(4));
+        assertThat(Dialer.backOff(times, 1_000, false)).isEqualTo(Duration.ofSeconds(30));
+    }
 }

@@ -40,7 +40,7 @@ final class StartupGuard {
 
     /**
      * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 70 s. Others
-     * may have joined since, and dial it up to 45 s apart.
+     * may have joined since, and may take a while to reach it.
      */
     private static final int OUTDATED_TICKS = 280;
 

@@ -246,7 +246,10 @@ public final class VerifierPool implements Observer, AutoCloseable {
             share.bytes.addAndGet(-bytes);
             ofLane.give(bytes);
         };
-        boolean room = messages <= PEER_SHARE && bytesOfPeer <= PEER_BYTES;
+        // In a flood the strangers' blocks have only their reserve. One stranger must not take all of it.
+        long mostOfPeer =
+                strangersBlock ? Math.max(bytes, memory.reserve(Holder.STRANGERS_BLOCKS) * 3 / 4) : PEER_BYTES;
+        boolean room = messages <= PEER_SHARE && bytesOfPeer <= mostOfPeer;
         Runnable task = () -> {
             boolean queued = false;
             try {

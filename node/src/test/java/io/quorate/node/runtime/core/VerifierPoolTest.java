@@ -367,12 +367,16 @@ class VerifierPoolTest {
             verifierPool.receive(EVE, block);
         }
         assertThat(verifiedInline(2)).as("both threads are busy").isZero();
+        assertThat(memory.of(Holder.STRANGERS_BLOCKS).used())
+                .as("one stranger leaves room for others")
+                .isLessThan(memory.reserve(Holder.STRANGERS_BLOCKS));
+        long ofTheStranger = verifierPool.dropped();
 
         for (int i = 0; i < 150; i++) {
             verifierPool.receive(BOB, block);
         }
 
-        assertThat(verifierPool.dropped()).isZero();
+        assertThat(verifierPool.dropped()).isEqualTo(ofTheStranger);
         assertThat(verifiedInline(2)).as("two other threads").isZero();
     }
 

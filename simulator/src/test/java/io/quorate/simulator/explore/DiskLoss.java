@@ -121,7 +121,7 @@ final class DiskLoss {
     void afterEvent() {
         for (int tick = 0; stage == Stage.ANSWERED && tick < TICKS; tick++) {
             Round round = replica.round();
-            boolean learned = replica.journal.votes().size() > votesAtStart;
+            boolean learned = replica.votesOlderThanDisk() > votesAtStart;
             replica.fire(Timer.Tick.class);
             if (replica.replica().snapshot().signing() == SigningState.SIGNING) {
                 stage = Stage.SIGNING;

@@ -208,6 +208,11 @@ final class ExplorerReplica implements Network, Observer {
         asks = true;
     }
 
+    /** The number of votes in the journal that were sent before the disk was replaced. */
+    long votesOlderThanDisk() {
+        return journal.votes().stream().filter(olderThanDisk::contains).count();
+    }
+
     /** Kills the replica before one of its next disk calls, counted from 0. */
     void killBefore(int call) {
         disk.killAfter(2L * call);

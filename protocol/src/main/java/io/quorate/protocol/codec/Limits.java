@@ -101,7 +101,7 @@ public final class Limits {
                     case VOTE_REQUEST -> round();
                     case BLOCK_REQUEST -> field(Hash.SIZE);
                     case RANGE_REQUEST -> 2 * NUMBER;
-                    case DELIVER -> field(block()) + field(certificate());
+                    case DELIVER -> field(block()) + field(certificate()) + field(0);
                     case ACCUSE -> evidence();
                     case HISTORY_REQUEST -> historyQuery() + field(signatureBytes);
                     case HISTORY_RESPONSE ->

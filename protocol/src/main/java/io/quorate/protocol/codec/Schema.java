@@ -104,7 +104,9 @@ final class Schema {
         add(MessageKind.VOTE_REQUEST, round);
         add(MessageKind.BLOCK_REQUEST, MessageShape.of("block request", Field.bytes(1, Hash.SIZE)));
         add(MessageKind.RANGE_REQUEST, MessageShape.of("range request", Field.number(1), Field.number(2)));
-        add(MessageKind.DELIVER, MessageShape.of("deliver", Field.message(1, block), Field.message(2, certificate)));
+        add(
+                MessageKind.DELIVER,
+                MessageShape.of("deliver", Field.message(1, block), Field.message(2, certificate), Field.number(3)));
         add(MessageKind.ACCUSE, evidence);
         MessageShape query = MessageShape.of(
                 "history query",

@@ -75,7 +75,9 @@ public final class WireCodec {
                     .setFrom(request.from().number())
                     .setCount(request.count()));
         } else if (message instanceof Message.BlockResponse blockResponse) {
-            Wire.Deliver.Builder body = Wire.Deliver.newBuilder().setBlock(ToWire.block(blockResponse.block()));
+            Wire.Deliver.Builder body = Wire.Deliver.newBuilder()
+                    .setBlock(ToWire.block(blockResponse.block()))
+                    .setById(blockResponse.byId());
             blockResponse
                     .finalization()
                     .ifPresent(certificate -> body.setFinalization(ToWire.certificate(certificate)));
@@ -144,6 +146,7 @@ public final class WireCodec {
         FromWire.require(wire.hasBlock(), "a deliver has no block");
         return new Message.BlockResponse(
                 FromWire.block(wire.getBlock()),
-                wire.hasFinalization() ? Optional.of(FromWire.certificate(wire.getFinalization())) : Optional.empty());
+                wire.hasFinalization() ? Optional.of(FromWire.certificate(wire.getFinalization())) : Optional.empty(),
+                wire.getById());
     }
 }

@@ -10,11 +10,9 @@ import io.quorate.protocol.types.Round;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -31,9 +29,6 @@ public final class Fetcher {
     private static final int LIMIT = 256;
     private static final int ATTEMPTS = 40;
 
-    /** Number of requested blocks that are remembered; the oldest is dropped. */
-    private static final int ASKED = 16 * LIMIT;
-
     private final Peers peers;
     private final Predicate<PeerId> isValidator;
     private final Network network;
@@ -41,7 +36,6 @@ public final class Fetcher {
     private final Duration grace;
     private final Duration interval;
     private final Map<Want, Attempts> wants = new LinkedHashMap<>();
-    private final Set<BlockId> asked = new LinkedHashSet<>();
     private boolean armed;
 
     private sealed interface Want {
@@ -126,11 +120,6 @@ public final class Fetcher {
         return wants.containsKey(new Want.Body(block));
     }
 
-    /** Whether a block was ever requested by its id. Its answer may come late, or twice. */
-    public boolean hasAskedFor(BlockId block) {
-        return asked.contains(block);
-    }
-
     /** Called when a certificate of a round was received. If another one is needed, the caller asks again. */
     public void obtained(Round round) {
         wants.remove(new Want.Certificates(round));
@@ -176,9 +165,6 @@ public final class Fetcher {
         Attempts attempts = wants.get(want);
         if (attempts == null) {
             return;
-        }
-        if (want instanceof Want.Body body && asked.add(body.block()) && asked.size() > ASKED) {
-            asked.remove(asked.iterator().next());
         }
         Message request = want instanceof Want.Certificates certificates
                 ? new Message.VoteRequest(certificates.round())

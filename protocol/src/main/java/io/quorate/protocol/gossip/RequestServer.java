@@ -124,7 +124,7 @@ public final class RequestServer {
                     Optional<Certificate> finalization = ownFinalization(block);
                     charge(from, block.header().bodySize());
                     finalization.ifPresent(certificate -> chargeSignatures(from, certificate.signatureBytes()));
-                    network.send(from, new Message.BlockResponse(block, finalization));
+                    network.send(from, new Message.BlockResponse(block, finalization, true));
                 });
     }
 

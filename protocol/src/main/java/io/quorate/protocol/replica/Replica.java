@@ -287,7 +287,7 @@ public final class Replica implements Ingress.Knowledge {
         } else if (received.content() instanceof Content.NewTransactions fresh) {
             onTransactions(from, ((Message.TransactionsMessage) message).round(), fresh.transactions());
         } else if (received.content() instanceof Content.NewBlock fresh) {
-            onBlockResponse(from, fresh.block(), fresh.finalization());
+            onBlockResponse(from, fresh.block(), fresh.finalization(), ((Message.BlockResponse) message).byId());
         } else if (received.content() instanceof Content.NewEvidence fresh) {
             onEvidence(from, fresh.evidence());
         } else if (message instanceof Message.VoteMessage cast) {
@@ -496,9 +496,10 @@ public final class Replica implements Ingress.Knowledge {
 
     /** A requested block, with its finalization if the peer has one. */
     private void onBlockResponse(
-            PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization) {
+            PeerId from, Verified<CheckedBlock> block, Optional<Verified<Certificate>> finalization, boolean byId) {
         Block body = block.value().block();
-        boolean byHeight = catchUp.expects(from, body);
+        // A block requested by id need not be final. Only a block sent for a height is claimed to be.
+        boolean byHeight = !byId && catchUp.expects(from, body);
         if (!(byHeight || fetcher.expects(body.id())) || isTooFar(from, body)) {
             return;
         }
@@ -512,8 +513,7 @@ public final class Replica implements Ingress.Knowledge {
         boolean named = fetcher.expects(body.id());
         if (named) {
             addBlock(block);
-        } else if (byHeight && !fetcher.hasAskedFor(body.id())) {
-            // A block requested by id need not be final. Only a block sent for a height is claimed to be.
+        } else if (byHeight) {
             catchUp.keep(block, head());
         }
         if (byHeight) {

@@ -95,7 +95,7 @@ class LimitsTest {
                         new Message.VoteRequest(LAST),
                         new Message.BlockRequest(block.id()),
                         new Message.RangeRequest(height, Limits.MAX_RANGE),
-                        new Message.BlockResponse(block, Optional.of(certificate)),
+                        new Message.BlockResponse(block, Optional.of(certificate), true),
                         new Message.EvidenceMessage(deepestEvidence()),
                         new Message.EvidenceMessage(largestEvidence()),
                         new Message.HistoryRequest(largestAnswer(vote).query(), LONGEST_SIGNATURE),

@@ -99,12 +99,24 @@ class HostileInputTest {
         solo.fire(Timer.Tick.class);
         solo.votes(notarizes(1, 0, red), 2).fire(Timer.Fetch.class);
         assertThat(solo.sent(Message.BlockRequest.class)).containsExactly(new Message.BlockRequest(red.id()));
-        solo.from(2, new Message.BlockResponse(red, Optional.empty()));
-        solo.from(1, new Message.BlockResponse(red, Optional.empty()));
+        solo.from(2, new Message.BlockResponse(red, Optional.empty(), true));
+        solo.from(1, new Message.BlockResponse(red, Optional.empty(), true));
 
         solo.certify(nullifies(1), 1, 2, 3).propose(blue, 2, 0).certify(finalizes(2, 0, blue), 1, 2, 3);
         assertThat(solo.store.head().orElseThrow().block()).isEqualTo(blue);
         solo.fire(Timer.Tick.class);
+
+        assertThat(solo.faults).isEmpty();
+    }
+
+    @Test
+    void theAnswerToAnEarlierProcessIsNoFalseClaim() {
+        solo.start().status(1, round(9), 5, round(5));
+        solo.fire(Timer.Tick.class);
+        solo.from(1, new Message.BlockResponse(chain.block(chain.root, 2, 2_000), Optional.empty(), true));
+
+        Block block = chain.block(chain.root, 1, 1_000);
+        solo.propose(block, 1, 0).certify(finalizes(1, 0, block), 1, 2, 3).fire(Timer.Tick.class);
 
         assertThat(solo.faults).isEmpty();
     }

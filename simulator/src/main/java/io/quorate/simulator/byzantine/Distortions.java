@@ -42,7 +42,8 @@ final class Distortions {
     /** Serves and passes on blocks whose bodies do not match their headers. */
     static void mangle(Liar self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.BlockResponse response) {
-            out.accept(new Message.BlockResponse(Forgery.mangled(response.block()), response.finalization()));
+            out.accept(new Message.BlockResponse(
+                    Forgery.mangled(response.block()), response.finalization(), response.byId()));
         } else if (message instanceof Message.ProposalMessage relayed
                 && self.ownProposal(message).isEmpty()) {
             Proposal proposal = relayed.proposal();

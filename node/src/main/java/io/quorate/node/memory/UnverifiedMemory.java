@@ -52,12 +52,12 @@ public final class UnverifiedMemory {
 
     private final Map<Holder, ByteBudget> parts = new EnumMap<>(Holder.class);
 
+    private final ByteBudget shared = new ByteBudget(SHARED_BYTES);
     private final long reserveForABlock;
 
     /** Creates the unused budget of a chain whose blocks have up to {@code blockBytes}. */
     public UnverifiedMemory(int blockBytes) {
         this.reserveForABlock = (long) BLOCK_FACTOR * blockBytes;
-        ByteBudget shared = new ByteBudget(SHARED_BYTES);
         for (Holder holder : Holder.values()) {
             parts.put(holder, shared.part(reserve(holder), holder.limit));
         }
@@ -76,6 +76,11 @@ public final class UnverifiedMemory {
         return SHARED_BYTES
                 + CatchUp.WAITING_BYTES
                 + Arrays.stream(Holder.values()).mapToLong(this::reserve).sum();
+    }
+
+    /** Whether more than half of what the holders share is in use, so that one may soon get only its reserve. */
+    public boolean isScarce() {
+        return shared.used() > SHARED_BYTES / 2;
     }
 
     /** The part of one holder. */

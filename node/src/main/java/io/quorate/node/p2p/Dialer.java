@@ -269,7 +269,7 @@ final class Dialer {
         target.open = false;
         boolean lasted = now - target.openedAt > config.times().redialLongest().toNanos();
         target.failures = lasted ? 0 : target.failures + 1;
-        target.notBefore = now + delay(target.failures - 1);
+        target.notBefore = now + delay(peer, target.failures - 1);
     }
 
     private boolean tryDial(PeerId peer, Target target, boolean takesSlot, long now) {
@@ -334,10 +334,9 @@ final class Dialer {
                         .ifPresent(opened -> book.reached(
                                 new PeerBook.Reached(peer, opened.origin().network())));
             }
-            case DUPLICATE -> target.notBefore = now + delay(0);
+            case DUPLICATE -> target.notBefore = now + delay(peer, 0);
             case FAILED -> {
-                boolean validator = book.validators().contains(peer);
-                target.notBefore = now + jittered(backOff(config.times(), target.failures++, validator));
+                target.notBefore = now + delay(peer, target.failures++);
                 book.failed(peer);
             }
             case HOPELESS -> {
@@ -347,8 +346,8 @@ final class Dialer {
         }
     }
 
-    private long delay(int failures) {
-        return jittered(backOff(config.times(), failures, false));
+    private long delay(PeerId peer, int failures) {
+        return jittered(backOff(config.times(), failures, book.validators().contains(peer)));
     }
 
     /**

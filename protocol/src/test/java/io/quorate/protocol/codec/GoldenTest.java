@@ -71,7 +71,7 @@ class GoldenTest {
             filled(0xb3),
             filled(0xb4),
             filled(0xb5));
-    private static final Block BLOCK = Block.of(HEADER, List.of(TRANSACTION));
+    static final Block BLOCK = Block.of(HEADER, List.of(TRANSACTION));
     private static final Subject NOTARIZE = Subject.notarize(ROUND, new View(7), BLOCK.id());
     private static final Subject NULLIFY = Subject.nullify(ROUND);
     private static final Subject FINALIZE = Subject.finalize(ROUND, new View(7), BLOCK.id());

@@ -109,6 +109,13 @@ class LimitsTest {
                 });
     }
 
+    @Test
+    void anAnswerByIdSaysSoOnTheWire() {
+        Message answer = new Message.BlockResponse(GoldenTest.BLOCK, Optional.empty(), true);
+
+        assertThat(WireCodec.decode(WireCodec.encode(answer))).isEqualTo(answer);
+    }
+
     /** Two conflicting certificates, each signed by the largest validator set. */
     private static Evidence largestEvidence() {
         return largestEvidence(LONGEST_SIGNATURE);

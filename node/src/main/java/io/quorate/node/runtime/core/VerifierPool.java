@@ -247,8 +247,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
             ofLane.give(bytes);
         };
         // In a flood the strangers' blocks have only their reserve. One stranger must not take all of it.
-        long mostOfPeer =
-                strangersBlock ? Math.max(bytes, memory.reserve(Holder.STRANGERS_BLOCKS) * 3 / 4) : PEER_BYTES;
+        boolean limited = strangersBlock && memory.isScarce();
+        long mostOfPeer = limited ? Math.max(bytes, memory.reserve(Holder.STRANGERS_BLOCKS) / 2) : PEER_BYTES;
         boolean room = messages <= PEER_SHARE && bytesOfPeer <= mostOfPeer;
         Runnable task = () -> {
             boolean queued = false;

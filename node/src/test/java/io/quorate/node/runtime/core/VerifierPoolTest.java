@@ -367,17 +367,30 @@ class VerifierPoolTest {
             verifierPool.receive(EVE, block);
         }
         assertThat(verifiedInline(2)).as("both threads are busy").isZero();
-        assertThat(memory.of(Holder.STRANGERS_BLOCKS).used())
-                .as("one stranger leaves room for others")
-                .isLessThan(memory.reserve(Holder.STRANGERS_BLOCKS));
-        long ofTheStranger = verifierPool.dropped();
 
         for (int i = 0; i < 150; i++) {
             verifierPool.receive(BOB, block);
         }
 
-        assertThat(verifierPool.dropped()).isEqualTo(ofTheStranger);
+        assertThat(verifierPool.dropped()).isZero();
         assertThat(verifiedInline(2)).as("two other threads").isZero();
+    }
+
+    @Test
+    void inAFloodOneStrangerLeavesHalfOfTheReserveForBlocksToOthers() {
+        verificationGate = new CountDownLatch(1);
+        assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
+        List<Transaction> body = List.of(longTransaction());
+        BlockHeader header = header(
+                1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
+
+        for (int i = 0; i < 150; i++) {
+            verifierPool.receive(EVE, new Message.BlockResponse(Block.of(header, body), Optional.empty()));
+        }
+
+        assertThat(memory.of(Holder.STRANGERS_BLOCKS).used())
+                .isPositive()
+                .isLessThanOrEqualTo(memory.reserve(Holder.STRANGERS_BLOCKS) / 2);
     }
 
     @Test

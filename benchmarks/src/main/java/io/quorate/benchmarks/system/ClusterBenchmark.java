@@ -39,13 +39,16 @@ public final class ClusterBenchmark implements Callable<Integer> {
                     + ".")
     private List<String> chains = List.of(MeasuredCluster.CHAIN);
 
-    @Option(names = "--runs", paramLabel = "N", description = "Of each row but HOUR. Default: 5; with --short, 1.")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "Of each row but HOUR and MEMORY. Default: 5; with --short, 1.")
     private Optional<Integer> runs = Optional.empty();
 
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "Then write N keys, and measure all but COLD and HOUR again.")
+            description = "Then write until there are at least N keys, and measure all but COLD and HOUR again.")
     private long keys;
 
     @Option(
@@ -114,7 +117,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 System.err.println(cluster + ": writing keys");
                 cluster.fill(keys);
             }
-            String prefix = String.format(Locale.ROOT, "%,d keys: ", keys);
+            String prefix = String.format(Locale.ROOT, "%,d keys or more: ", keys);
             for (Row row : warm) {
                 measure(row, prefix, figures);
             }
@@ -128,7 +131,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
         Row.Effort effort = brief
                 ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
-        int times = row == Row.HOUR ? 1 : runs.orElse(brief ? 1 : 5);
+        int times = row == Row.HOUR || row == Row.MEMORY ? 1 : runs.orElse(brief ? 1 : 5);
         for (int run = 0; run < times; run++) {
             for (int i = 0; i < clusters.size(); i++) {
                 int index = i;

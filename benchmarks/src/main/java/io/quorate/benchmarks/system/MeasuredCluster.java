@@ -37,7 +37,8 @@ final class MeasuredCluster implements AutoCloseable {
     /** Below those that the system gives to clients: a validator must find its port free when it starts again. */
     private static final int FIRST_PORT = 20_000;
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int LOG_LINES = 30;
 
     /** The chain, unless another one is chosen. */
     static final String CHAIN = "local4";
@@ -141,12 +142,23 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     void awaitAnswer(int index) throws IOException, InterruptedException {
-        long end = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (height(index) < 0) {
+        await(index, "does not start", () -> height(index) >= 0);
+    }
+
+    /** Something that a validator is expected to reach. */
+    interface Condition {
+        boolean holds() throws InterruptedException;
+    }
+
+    /** Waits for a condition. Fails with the validator's log if it ends or takes too long. */
+    void await(int index, String failure, Condition condition) throws IOException, InterruptedException {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        while (!condition.holds()) {
             if (!validators[index].isAlive() || System.nanoTime() > end) {
-                String log = Files.readString(
+                List<String> log = Files.readAllLines(
                         directory.path().resolve(KEYS.get(index).id() + ".log"));
-                throw new IOException("a validator does not start: " + log);
+                List<String> last = log.subList(Math.max(0, log.size() - LOG_LINES), log.size());
+                throw new IOException("a validator " + failure + ":\n" + String.join("\n", last));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
@@ -294,7 +306,7 @@ final class MeasuredCluster implements AutoCloseable {
     static long residentMegabytes(long pid) throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("/proc/" + pid + "/status"))) {
             return lines.filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) >> 10)
+                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024 / 1_000_000)
                     .sum();
         }
     }

@@ -151,8 +151,10 @@ enum Row {
         sink.add("stop after SIGTERM under load, s", cluster.stop(LAST).toMillis() / 1e3);
         sink.add("transactions that failed by that stop", (double)
                 Load.of(MeasuredCluster.output(load), Duration.ZERO).lost());
+        long start = System.nanoTime();
         cluster.start(LAST);
-        cluster.awaitAnswer(LAST);
+        // The next run must stop a validator that works, not one that still starts.
+        cluster.await(LAST, "does not vote", () -> cluster.hasVoted(LAST, start));
     }
 
     private static void memory(MeasuredCluster cluster, Sink sink) throws IOException {
@@ -168,9 +170,7 @@ enum Row {
         TimeUnit.SECONDS.sleep(2);
         long start = System.nanoTime();
         cluster.start(LAST);
-        while (!cluster.hasVoted(LAST, start)) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+        cluster.await(LAST, "does not vote", () -> cluster.hasVoted(LAST, start));
         sink.add("restart after kill -9 until it votes, s", (System.nanoTime() - start) / 1e9);
         load.destroy();
         load.waitFor();
@@ -181,17 +181,15 @@ enum Row {
             throws IOException, InterruptedException {
         cluster.kill(LAST);
         long from = cluster.height(0);
-        long start = System.nanoTime();
-        Load load = cluster.load(Duration.ZERO, effort.step().multipliedBy(2), "--clients", CLIENTS);
+        Duration missed = effort.step().multipliedBy(2);
+        Load load = cluster.load(Duration.ZERO, missed, "--clients", CLIENTS);
         long target = cluster.height(0);
-        double live = (target - from) * 1e9 / (System.nanoTime() - start);
+        double live = (target - from) / (double) missed.toSeconds();
         cluster.start(LAST);
         cluster.awaitAnswer(LAST);
         long behind = target - cluster.height(LAST);
-        start = System.nanoTime();
-        while (cluster.height(LAST) < target) {
-            TimeUnit.MILLISECONDS.sleep(5);
-        }
+        long start = System.nanoTime();
+        cluster.await(LAST, "does not catch up", () -> cluster.height(LAST) >= target);
         double blocks = behind * 1e9 / (System.nanoTime() - start);
         sink.add("catch-up, blocks/s", blocks);
         sink.add("catch-up, transactions/s", blocks / live * load.rate());

@@ -129,7 +129,7 @@ public final class StateBenchmark implements Runnable {
                         size,
                         chain.nanos / 1e3 / measured,
                         chain.cpu / 1e3 / measured,
-                        directory.bytes() >> 20,
+                        directory.bytes() / 1_000_000,
                         MeasuredCluster.residentMegabytes(
                                 ProcessHandle.current().pid())));
             }

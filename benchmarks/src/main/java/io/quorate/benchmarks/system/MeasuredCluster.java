@@ -145,6 +145,14 @@ final class MeasuredCluster implements AutoCloseable {
         await(index, "does not start", () -> height(index) >= 0);
     }
 
+    /** Starts a validator again, and returns how long it took until the first validator received its vote. */
+    Duration startUntilVote(int index) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        start(index);
+        await(index, "does not vote", () -> hasVoted(index, start));
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
     /** Something that a validator is expected to reach. */
     interface Condition {
         boolean holds() throws InterruptedException;
@@ -155,10 +163,13 @@ final class MeasuredCluster implements AutoCloseable {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.holds()) {
             if (!validators[index].isAlive() || System.nanoTime() > end) {
-                List<String> log = Files.readAllLines(
-                        directory.path().resolve(KEYS.get(index).id() + ".log"));
+                String name = KEYS.get(index).id();
+                String why = validators[index].isAlive()
+                        ? " within " + TIMEOUT.toSeconds() + " s"
+                        : ": it ended with status " + validators[index].exitValue();
+                List<String> log = Files.readAllLines(directory.path().resolve(name + ".log"));
                 List<String> last = log.subList(Math.max(0, log.size() - LOG_LINES), log.size());
-                throw new IOException("a validator " + failure + ":\n" + String.join("\n", last));
+                throw new IOException(name + " " + failure + why + ". Its log ends with:\n" + String.join("\n", last));
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
@@ -170,7 +181,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** Whether the first validator has received a vote of another since a time of {@link System#nanoTime}. */
-    boolean hasVoted(int index, long since) throws InterruptedException {
+    private boolean hasVoted(int index, long since) throws InterruptedException {
         for (JsonNode validator : call(0, "consensus.validators").path("validators")) {
             if (validator.path("name").asText().equals(KEYS.get(index).id())) {
                 long ago = validator.at("/lastVote/agoMillis").asLong(Long.MAX_VALUE);

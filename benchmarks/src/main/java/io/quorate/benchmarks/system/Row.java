@@ -151,10 +151,8 @@ enum Row {
         sink.add("stop after SIGTERM under load, s", cluster.stop(LAST).toMillis() / 1e3);
         sink.add("transactions that failed by that stop", (double)
                 Load.of(MeasuredCluster.output(load), Duration.ZERO).lost());
-        long start = System.nanoTime();
-        cluster.start(LAST);
         // The next run must stop a validator that works, not one that still starts.
-        cluster.await(LAST, "does not vote", () -> cluster.hasVoted(LAST, start));
+        var unused = cluster.startUntilVote(LAST);
     }
 
     private static void memory(MeasuredCluster cluster, Sink sink) throws IOException {
@@ -168,10 +166,9 @@ enum Row {
         // Some load, so that blocks follow quickly: each is a chance to vote.
         Process load = cluster.bench(cluster.urls(), Duration.ZERO, Duration.ofMinutes(10), "--rate", "100");
         TimeUnit.SECONDS.sleep(2);
-        long start = System.nanoTime();
-        cluster.start(LAST);
-        cluster.await(LAST, "does not vote", () -> cluster.hasVoted(LAST, start));
-        sink.add("restart after kill -9 until it votes, s", (System.nanoTime() - start) / 1e9);
+        sink.add(
+                "restart after kill -9 until it votes, s",
+                cluster.startUntilVote(LAST).toNanos() / 1e9);
         load.destroy();
         load.waitFor();
     }

@@ -12,6 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -131,15 +136,49 @@ public final class ClusterBenchmark implements Callable<Integer> {
         Row.Effort effort = brief
                 ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
-        int times = row == Row.HOUR || row == Row.MEMORY ? 1 : runs.orElse(brief ? 1 : 5);
+        if (row == Row.HOUR) {
+            // In turns, each build would take an hour, and would have other neighbours on the machine.
+            atOnce(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
+            return;
+        }
+        int times = row == Row.MEMORY ? 1 : runs.orElse(brief ? 1 : 5);
         for (int run = 0; run < times; run++) {
-            for (int i = 0; i < clusters.size(); i++) {
-                int index = i;
-                row.measure(clusters.get(i), effort, (figure, value) -> {
-                    System.err.println(clusters.get(index) + ": " + prefix + figure + ": " + Figures.number(value));
-                    figures.add(prefix + figure, index, value);
-                });
+            for (int index = 0; index < clusters.size(); index++) {
+                row.measure(clusters.get(index), effort, sink(index, prefix, figures));
             }
+        }
+    }
+
+    private Row.Sink sink(int index, String prefix, Figures figures) {
+        return (figure, value) -> {
+            System.err.println(clusters.get(index) + ": " + prefix + figure + ": " + Figures.number(value));
+            synchronized (figures) {
+                figures.add(prefix + figure, index, value);
+            }
+        };
+    }
+
+    private interface Measurement {
+        void run(int cluster) throws IOException, InterruptedException;
+    }
+
+    /** Measures all clusters at the same time. If one fails, the others still finish. */
+    private void atOnce(Measurement measurement) throws IOException, InterruptedException {
+        List<Callable<Integer>> tasks = IntStream.range(0, clusters.size())
+                .<Callable<Integer>>mapToObj(index -> () -> {
+                    measurement.run(index);
+                    return index;
+                })
+                .toList();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Integer> ended : threads.invokeAll(tasks)) {
+                ended.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        } finally {
+            threads.shutdown();
         }
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ final class MeasuredCluster implements AutoCloseable {
     static final int SIZE = KEYS.size();
 
     /** Below those that the system gives to clients: a validator must find its port free when it starts again. */
-    private static final int FIRST_PORT = 20_000;
+    private static final AtomicInteger NEXT_PORT = new AtomicInteger(20_000);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int LOG_LINES = 30;
@@ -85,8 +86,9 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Starts all validators, and returns when they answer. */
     void start() throws IOException, InterruptedException {
-        for (int port = FIRST_PORT; ports.size() < 3 * SIZE; port++) {
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        while (ports.size() < 3 * SIZE) {
+            try (ServerSocket socket =
+                    new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
                 ports.add(socket.getLocalPort());
             } catch (BindException e) {
                 // Another process has it.

@@ -68,12 +68,16 @@ enum Row {
         sink.add("transactions/s, first minute of quorate devnet", load.rate());
     }
 
-    /** On a network of its own. Its clients write a million keys, and then the same ones again. */
+    /**
+     * On a network of its own. Its clients write a million keys, and then the same ones again. With four keys in a
+     * transaction, a slow network gets there too.
+     */
     private static void hour(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
         try (MeasuredCluster own = cluster.another()) {
             own.start();
-            Load load = own.load(Duration.ZERO, effort.lasting(), "--clients", "125", "--keys", "8000");
+            Load load = own.load(
+                    Duration.ZERO, effort.lasting(), "--clients", "125", "--keys", "8000", "--operations", "4");
             String after = " after " + effort.lasting().toMinutes() + " minutes of load";
             sink.add("keys" + after, (double) own.keys());
             sink.add("resident memory" + after + ", MB", (double) own.residentMegabytes());

@@ -47,6 +47,11 @@ class CorpusTest {
 
     private static final int SENTRIES_RANGE = 24;
 
+    /** First seed whose nodes write checkpoints of their state. */
+    private static final long CHECKPOINTS = 300_000_000_000L;
+
+    private static final int CHECKPOINTS_RANGE = 40;
+
     /** Seeds that once revealed a bug in the protocol or in the simulator. */
     private static final List<Long> REMEMBERED = List.of(
             165L,
@@ -158,6 +163,15 @@ class CorpusTest {
     void everyInvariantHoldsBehindSentriesAndWithTheDoppelgangerCheck() {
         List<String> failures = new ArrayList<>();
         LongStream.range(SENTRIES, SENTRIES + SENTRIES_RANGE)
+                .filter(Corpus::isChosen)
+                .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void everyInvariantHoldsWithCheckpoints() {
+        List<String> failures = new ArrayList<>();
+        LongStream.range(CHECKPOINTS, CHECKPOINTS + CHECKPOINTS_RANGE)
                 .filter(Corpus::isChosen)
                 .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();

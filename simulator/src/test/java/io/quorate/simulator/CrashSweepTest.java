@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Repeats one run, and kills one node before and after each of its disk and network calls. The run includes a journal
- * compaction and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
+ * compaction, checkpoints of the state and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
  */
 class CrashSweepTest {
     private static final int STRIDE = Integer.getInteger("sweep.stride", 97);
@@ -117,7 +117,7 @@ class CrashSweepTest {
                 powers,
                 List.of(),
                 Conditions.healthy(Delays.LAN),
-                List.of(crash),
+                List.of(new Fault.Checkpoints(0, 3), crash),
                 new Chain(100, 60, 700),
                 new ClientLoad(false, 20),
                 VIEWS);

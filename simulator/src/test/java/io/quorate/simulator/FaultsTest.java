@@ -194,6 +194,16 @@ class FaultsTest {
         assertThat(runResult.lost()).containsExactly(2);
     }
 
+    @Test
+    void aNodeWithADamagedCheckpointFetchesTheChainAgain() {
+        RunResult runResult = run(4, 60, new Fault.Checkpoints(0, 2), new Fault.CheckpointRot(600, 2, 100));
+        assertThat(stops)
+                .containsExactly(
+                        "2 is stopped, and its checkpoint rots",
+                        "2 will not start, so its database is moved away: a checkpoint of the state is damaged: its checksum is wrong");
+        assertThat(runResult.lost()).isEmpty();
+    }
+
     /** No block becomes final during the partition, so only the nodes on its side know the node's latest votes. */
     @ParameterizedTest
     @MethodSource

@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.checkpoint.StateLog;
 import java.nio.charset.StandardCharsets;
 
 /** The column families of the database. Numbers in keys are big-endian, so that keys are in numeric order. */

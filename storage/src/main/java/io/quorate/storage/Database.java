@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.checkpoint.StateDisk.Change;
 import io.quorate.protocol.port.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -249,10 +250,6 @@ final class Database implements AutoCloseable {
     /** An entry of a column. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Entry(byte[] key, byte[] value) {}
-
-    /** A key with its new value, which is empty if the key is deleted. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Change(byte[] key, Optional<byte[]> value) {}
 
     /**
      * The newest entries of a column in key order.

@@ -1,14 +1,14 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.checkpoint.CheckpointWriter;
+import io.quorate.protocol.checkpoint.StateRecovery;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,8 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +30,7 @@ import java.util.stream.Stream;
  * <p>Most blocks change the same entries, above all the upper pages of the state tree. So the column is not written with
  * each block, but with a checkpoint: when the changed values take much memory or their log is long, a thread writes them
  * in one atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
- * they are read again. Applying a change twice does no harm.
+ * {@link StateRecovery} reads them again.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
@@ -42,10 +40,8 @@ final class RecentState implements AutoCloseable {
     /** A byte of the log counts as this many of memory, because a long log makes the next start slow. */
     private static final int LOG_WEIGHT = 3;
 
-    /** After a start, the log is read and the index is made in parts of about this size. */
-    private static final int RECOVERED_BYTES = 1 << 19;
-
     private final Database database;
+    private final RocksStateDisk disk;
     private final StateIndex index;
     private final ChunkPool pool;
     private final long layerBytes;
@@ -54,9 +50,6 @@ final class RecentState implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-
-    /** Copies of the database share it; a cut of the log holds it alone. */
-    private final ReadWriteLock cutting = new ReentrantReadWriteLock();
 
     /** The heights of the open views, with their number. */
     private final TreeMap<Long, Integer> viewed = new TreeMap<>();
@@ -82,39 +75,31 @@ final class RecentState implements AutoCloseable {
      */
     RecentState(Database database, StateIndex index, Height height, long maxBytes) {
         this.database = database;
+        this.disk = new RocksStateDisk(database);
         this.index = index;
         this.pool = new ChunkPool(maxBytes + maxBytes / 2);
         this.layers = List.of(new StateLayer(pool));
         // Validators execute the same blocks. They should not all write their checkpoints at the same moment.
         this.layerBytes = maxBytes - ThreadLocalRandom.current().nextLong(maxBytes / 5);
         this.height = height.number();
-        recover(layers.get(0));
+        this.log = StateRecovery.recover(disk, height, index, new Recovered());
     }
 
-    private void recover(StateLayer layer) {
-        byte[] end = Records.key(new Height(height + 1));
-        List<Database.Entry> read = database.range(Column.RECENT, Records.key(Height.ZERO), end, RECOVERED_BYTES);
-        long logged = 0;
-        while (!read.isEmpty()) {
-            for (Database.Entry block : read) {
-                StateLog.decode(block.value(), (key, value) -> layer.put(key.toBytes(), value, height, -1));
-                logged += block.value().length;
-            }
-            Height last = Records.height(read.get(read.size() - 1).key());
-            read = database.range(Column.RECENT, Records.key(last.next()), end, RECOVERED_BYTES);
+    /** What a recovery writes to. */
+    private final class Recovered implements StateRecovery.Memory {
+        @Override
+        public Optional<byte[]> get(StateKey key) {
+            return RecentState.this.get(key);
         }
-        log = logged;
-        Iterator<byte[]> keys = layer.writtenKeys().iterator();
-        while (keys.hasNext()) {
-            Map<StateKey, Optional<byte[]>> part = new HashMap<>();
-            for (long bytes = 0; bytes < RECOVERED_BYTES && keys.hasNext(); ) {
-                StateKey key = StateKey.of(keys.next());
-                Optional<byte[]> value = get(key);
-                part.put(key, value);
-                bytes += key.length() + value.map(present -> present.length).orElse(0);
-            }
-            index.complete(this::get, new StateChanges(part))
-                    .forEach((key, value) -> layer.put(key.toBytes(), value, height, -1));
+
+        @Override
+        public void put(StateKey key, Optional<byte[]> value) {
+            layers.get(0).put(key.toBytes(), value, height, -1);
+        }
+
+        @Override
+        public Iterator<StateKey> changed() {
+            return layers.get(0).writtenKeys().stream().map(StateKey::of).iterator();
         }
     }
 
@@ -202,29 +187,15 @@ final class RecentState implements AutoCloseable {
         return true;
     }
 
-    /**
-     * Runs a task that copies the database. The log is not cut meanwhile: the copy could lack both a checkpoint and the
-     * changes in it.
-     */
+    /** See {@link RocksStateDisk#keepingLog}. */
     void keepingLog(Runnable task) {
-        cutting.readLock().lock();
-        try {
-            task.run();
-        } finally {
-            cutting.readLock().unlock();
-        }
+        disk.keepingLog(task);
     }
 
     private void write(StateLayer layer, long last, Consumer<StateView> reader) {
-        // After a power loss the state must not be ahead of the blocks.
-        database.sync();
-        database.ingest(Column.STATE, layer.changes());
-        cutting.writeLock().lock();
-        try (Database.Changes changed = database.new Changes()) {
-            changed.deleteBelow(Column.RECENT, Records.key(new Height(last + 1)));
-            changed.write();
-        } finally {
-            cutting.writeLock().unlock();
+        CheckpointWriter steps = new CheckpointWriter(disk, layer.changes(), new Height(last));
+        while (!steps.isDone()) {
+            steps.step();
         }
         if (reader != NOBODY) {
             reader.accept(new StateView(database.view(), new Values(List.of(), last), () -> {}));

@@ -1,6 +1,7 @@
 package io.quorate.storage;
 
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.checkpoint.StateLog;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;

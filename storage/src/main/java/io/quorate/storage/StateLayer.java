@@ -1,5 +1,6 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.port.StateKey;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -128,11 +129,11 @@ final class StateLayer {
     }
 
     /** The keys that blocks wrote, in order, each with its newest value. The layer must be held and must not change. */
-    Iterator<Database.Change> changes() {
+    Iterator<StateDisk.Change> changes() {
         long[] entries = written();
         sort(entries, 0, entries.length, 0);
         return Arrays.stream(entries)
-                .mapToObj(entry -> new Database.Change(key((int) entry), value((int) entry)))
+                .mapToObj(entry -> new StateDisk.Change(key((int) entry), value((int) entry)))
                 .iterator();
     }
 

@@ -3,6 +3,7 @@ package io.quorate.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.protocol.checkpoint.StateDisk;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class DatabaseTest {
         Path files = directory.toRealPath().resolve("db");
         try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
             for (int table = 0; table < tables; table++) {
-                Database.Change change = new Database.Change(new byte[] {(byte) table}, Optional.of(new byte[1]));
+                StateDisk.Change change = new StateDisk.Change(new byte[] {(byte) table}, Optional.of(new byte[1]));
                 database.ingest(Column.STATE, List.of(change).iterator());
             }
             for (int table = 0; table < tables; table++) {

@@ -30,14 +30,20 @@ import io.quorate.storage.StateView;
 import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +51,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The store writes the ledger's state late, and its tree only at checkpoints. No crash may show that. */
 class StateRecoveryTest {
     private static final int KEYS = 2_000;
+    private static final int SECTOR = 512;
+
+    /** Each file is cut at this many lengths. The build tries a part of them and of the sectors; {@code -Dsweep.stride=1} all. */
+    private static final int CUTS = 64;
+
+    private static final int STRIDE = Integer.getInteger("sweep.stride", 8);
 
     @TempDir
     Path directory;
@@ -86,13 +98,126 @@ class StateRecoveryTest {
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = open(base)) {
             grow(store, 5);
-            for (int number = 0; number < KEYS; number++) {
-                StateKey key = Space.VALUE.numbered(number);
-                assertThat(store.state().get(key).map(Bytes::of))
-                        .isEqualTo(neverCrashed.state().get(key).map(Bytes::of));
-                assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
+            assertThat(differences(store)).isEmpty();
+        }
+    }
+
+    /**
+     * Undoes the writes of a checkpoint one by one, the last first, and starts a store from what is left each time. The
+     * database writes its log of commits, the table, a second name of the table, its list of tables, and the cut.
+     */
+    @Test
+    void aStoreRecoversFromAKillAtEachWriteOfACheckpoint() throws IOException {
+        Map<String, byte[]> before;
+        Map<String, byte[]> files;
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 4);
+            checkpoint(store);
+            grow(store, 4);
+            before = files();
+            checkpoint(store);
+            files = files();
+        }
+        String log = name(".log");
+        String table = name(".sst");
+        String tables = new String(file(files, "CURRENT"), StandardCharsets.US_ASCII).strip();
+        assertThat(files.keySet().stream().filter(name -> !Arrays.equals(files.get(name), before.get(name))))
+                .containsExactlyInAnyOrder(log, table, tables);
+
+        assertRecoversFromCuts(files, log, file(before, log).length, 7, 7);
+        files.put("ingested", file(files, table));
+        assertRecoversFromCuts(files, tables, file(before, tables).length, 7, 7);
+        files.remove(table);
+        assertRecoversFromCuts(files, "ingested", 0, 7, 7);
+    }
+
+    /** The disk may write the sectors of unsynced commits in any order, so one may be lost before others that are there. */
+    @Test
+    void aStoreRecoversFromTornAndLostWritesOfCommits() throws IOException {
+        int synced;
+        Map<String, byte[]> files;
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 4);
+            store.sync();
+            checkpoint(store);
+            synced = (int) Files.size(newest(".log"));
+            grow(store, 3);
+            files = files();
+        }
+        String log = name(".log");
+        byte[] whole = file(files, log);
+        for (int lost = synced; lost < whole.length; lost += STRIDE * SECTOR) {
+            byte[] holed = whole.clone();
+            Arrays.fill(holed, lost, Math.min(whole.length, (lost / SECTOR + 1) * SECTOR), (byte) 0);
+            files.put(log, holed);
+            assertRecovers(files, "a sector lost at " + lost, 3, 6);
+        }
+        files.put(log, whole);
+        assertRecoversFromCuts(files, log, synced, 3, 6);
+    }
+
+    /** Shortens a file step by step, and leaves it with the shortest length. */
+    private void assertRecoversFromCuts(Map<String, byte[]> files, String name, int shortest, long lowest, long highest)
+            throws IOException {
+        byte[] whole = file(files, name);
+        int step = Math.max(1, (whole.length - shortest) * STRIDE / CUTS);
+        for (int length = whole.length; length > shortest - step; length -= step) {
+            files.put(name, Arrays.copyOf(whole, Math.max(shortest, length)));
+            assertRecovers(files, name + " cut at " + length, lowest, highest);
+        }
+    }
+
+    /** A store with these files starts at one of these heights, goes on, and still has every value after another start. */
+    private void assertRecovers(Map<String, byte[]> files, String crash, long lowest, long highest) throws IOException {
+        for (String name : files().keySet()) {
+            Files.delete(directory.resolve("db").resolve(name));
+        }
+        for (String name : files.keySet()) {
+            Files.write(directory.resolve("db").resolve(name), file(files, name));
+        }
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = open(base)) {
+                assertThat(height(store)).as(crash).isBetween(lowest, highest);
+                grow(store, (int) (highest + 2 - height(store)));
+                checkpoint(store);
+            }
+            try (RocksBlockStore store = open(base)) {
+                assertThat(height(store)).as(crash).isEqualTo(height(neverCrashed));
+                assertThat(differences(store)).as(crash).isEmpty();
             }
         }
+    }
+
+    /** The entries, also pages of the tree, in which a store differs from the one that never crashed. */
+    private List<StateKey> differences(BlockStore store) {
+        return Stream.concat(
+                        neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.VALUE::numbered))
+                .filter(key -> !store.state()
+                        .get(key)
+                        .map(Bytes::of)
+                        .equals(neverCrashed.state().get(key).map(Bytes::of)))
+                .toList();
+    }
+
+    /** The content of the database's files, by name. */
+    private Map<String, byte[]> files() throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        try (Stream<Path> paths = Files.list(directory.resolve("db"))) {
+            for (Path path : paths.toList()) {
+                files.put(String.valueOf(path.getFileName()), Files.readAllBytes(path));
+            }
+        }
+        return files;
+    }
+
+    private static byte[] file(Map<String, byte[]> files, String name) {
+        return Objects.requireNonNull(files.get(name), name);
+    }
+
+    private String name(String suffix) throws IOException {
+        return String.valueOf(newest(suffix).getFileName());
     }
 
     @Test

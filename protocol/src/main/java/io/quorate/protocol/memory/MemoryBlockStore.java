@@ -16,12 +16,14 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -48,6 +50,7 @@ public final class MemoryBlockStore implements BlockStore {
     private final Map<BlockId, Block> unfinal = new LinkedHashMap<>();
 
     private final List<Block> unsyncedUnfinal = new ArrayList<>();
+    private Consumer<Commit> listener = commit -> {};
 
     /** An empty store on a disk of its own. */
     public MemoryBlockStore() {
@@ -149,7 +152,7 @@ public final class MemoryBlockStore implements BlockStore {
                 .toList();
     }
 
-    private Optional<Commit> at(Height height) {
+    Optional<Commit> at(Height height) {
         return height.number() < commits.size() ? Optional.of(commits.get((int) height.number())) : Optional.empty();
     }
 
@@ -214,6 +217,17 @@ public final class MemoryBlockStore implements BlockStore {
     @Override
     public void commit(Commit commit) {
         disk.write(() -> write(commit));
+        listener.accept(commit);
+    }
+
+    /** Sets a listener that is called after each commit. */
+    public void onCommit(Consumer<Commit> newListener) {
+        listener = newListener;
+    }
+
+    /** The keys of the state. */
+    public Set<StateKey> keys() {
+        return Collections.unmodifiableSet(state.keySet());
     }
 
     private void write(Commit commit) {

@@ -1,7 +1,7 @@
 /**
  * The signing journal and the block store in memory, for the simulator and for tests of all modules. They are on a disk
- * that can fail at any call. Synced data is never lost; of the rest any prefix may survive. May depend on {@code port}
- * and {@code types}.
+ * that can fail at any call. Synced data is never lost; of the rest any prefix may survive. May depend on {@code port},
+ * {@code checkpoint} and {@code types}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.protocol.memory;

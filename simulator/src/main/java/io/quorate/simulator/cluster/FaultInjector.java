@@ -84,6 +84,10 @@ final class FaultInjector {
             each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
         } else if (fault instanceof Fault.BitRot rot) {
             each(rot.node(), SimulatedNode::rot);
+        } else if (fault instanceof Fault.Checkpoints checkpoints) {
+            world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
+        } else if (fault instanceof Fault.CheckpointRot rot) {
+            each(rot.node(), node -> node.rotCheckpoint(Duration.ofMillis(rot.downMillis())));
         } else if (fault instanceof Fault.DiskLost lost) {
             Duration down = Duration.ofMillis(lost.downMillis());
             each(lost.node(), node -> node.replaceDisk(down, "loses its disk", DiskCopy.EMPTY));

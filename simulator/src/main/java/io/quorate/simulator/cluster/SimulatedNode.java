@@ -59,6 +59,7 @@ final class SimulatedNode {
     private final SeededRandom random;
     private final MemoryDisk disk = new MemoryDisk();
     private final MemoryBlockStore store = new MemoryBlockStore(disk);
+    private final DeferredState deferredState;
     private final MemorySigningJournal journal;
     private final Clock clock;
     private final Optional<ByzantineBehavior> byzantineBehavior;
@@ -99,6 +100,10 @@ final class SimulatedNode {
                 ? world.application()
                 : world.application().withholdingNothing();
         this.random = SeededRandom.of(seed, "machine " + number);
+        this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
+        if (adversaries.isEmpty()) {
+            store.onCommit(deferredState::committed);
+        }
         this.journal = new MemorySigningJournal(disk, 100 + 4 * world.scenario().nodes());
         this.clock = new Clock(world.genesis().time().millis());
         this.resendCheck = new ResendCheck(journal);
@@ -225,6 +230,10 @@ final class SimulatedNode {
         return store;
     }
 
+    DeferredState deferredState() {
+        return deferredState;
+    }
+
     MemorySigningJournal journal() {
         return journal;
     }
@@ -277,6 +286,7 @@ final class SimulatedNode {
     private void open() {
         incarnation++;
         if (isHonest()) {
+            recoverState();
             newKey().ifPresent(this::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
@@ -312,6 +322,18 @@ final class SimulatedNode {
         world.topology().connectAll(this);
         if (runs(started)) {
             tickLiar();
+        }
+    }
+
+    /** If the checkpoint is damaged, the operator does what the error says, and starts the node again at once. */
+    private void recoverState() {
+        try {
+            deferredState.recover(number);
+        } catch (StorageException e) {
+            String why = "will not start, so its database is moved away: " + e.getMessage();
+            world.report(observer -> observer.stopped(world.queue().now(), number, why));
+            replaceDisk(Duration.ZERO, why, new DiskCopy(journal.entries(), List.of(), Height.ZERO));
+            deferredState.recover(number);
         }
     }
 
@@ -408,6 +430,12 @@ final class SimulatedNode {
         disk.rot();
     }
 
+    /** Stops the node and damages its checkpoint. */
+    void rotCheckpoint(Duration down) {
+        kill(false, down, "is stopped, and its checkpoint rots");
+        deferredState.disk().rot();
+    }
+
     /** Fills its disk: the node stops at the next write, and has free space again when it starts. */
     void fillDisk(Duration down) {
         powerLoss = false;
@@ -425,6 +453,7 @@ final class SimulatedNode {
         kill(true, down, why);
         journal.restore(other.journal());
         store.restore(other.blocks());
+        deferredState.replaceDisk();
         if (isHonest()) {
             lostVotes.diskReplaced();
             world.checker().isBackAt(validator, other.told());
@@ -467,6 +496,7 @@ final class SimulatedNode {
         journal.crash(random.below(journal.unsynced() + 1));
         if (powerLoss) {
             store.losePower(random.below(store.unsynced() + 1));
+            deferredState.disk().losePower();
         }
         world.topology().disconnectAll(this);
         world.report(observer -> observer.stopped(world.queue().now(), number, why));

@@ -38,6 +38,9 @@ final class LaterMix {
     /** First seed whose validators may stand behind a sentry, and may listen before their first vote. */
     static final long FIRST_SENTRIES = 2_000_000_000;
 
+    /** First seed whose nodes write checkpoints of their state, and may find one damaged. */
+    static final long FIRST_CHECKPOINTS = 300_000_000_000L;
+
     /** Upper bound of the calls to disk and network during a start. */
     private static final int MAX_START_CALLS = 16;
 
@@ -106,6 +109,9 @@ final class LaterMix {
         SeededRandom sentryRandom = SeededRandom.of(drawn.seed(), "sentries");
         if (seed >= FIRST_SENTRIES && drawn.nodes() > 2 && sentryRandom.happens(0.4)) {
             faults.add(sentry(sentryRandom));
+        }
+        if (seed >= FIRST_CHECKPOINTS) {
+            faults.addAll(checkpoints());
         }
         ClientLoad clientLoad =
                 new ClientLoad(drawn.clientLoad().lesson(), drawn.clientLoad().perSecond(), random.happens(0.7));
@@ -195,6 +201,15 @@ final class LaterMix {
             }
         }
         return added;
+    }
+
+    /** A node that loses only its database still knows what it signed, so this may happen to any one node. */
+    private List<Fault> checkpoints() {
+        SeededRandom from = SeededRandom.of(drawn.seed(), "checkpoints");
+        Fault written = new Fault.Checkpoints(0, from.between(1, 8));
+        Fault damaged =
+                new Fault.CheckpointRot(from.below(horizon), from.below(drawn.nodes()), from.between(10L, 3_000L));
+        return from.happens(0.3) ? List.of(written, damaged) : List.of(written);
     }
 
     private Fault sentry(SeededRandom from) {

@@ -137,6 +137,20 @@ public sealed interface Fault {
     /** A record in a node's journal is damaged while the node is down. The node must refuse every later start. */
     record BitRot(long atMillis, int node) implements Sudden {}
 
+    /**
+     * From a time on, honest nodes write their state in checkpoints, so that other faults meet these writes. Until then
+     * a start reads the log of all blocks.
+     *
+     * @param blocks number of blocks between two checkpoints
+     */
+    record Checkpoints(long fromMillis, int blocks) implements Lasting {}
+
+    /**
+     * A node's checkpoint, if it has one, is damaged while the node is down. The node must refuse to start. Its operator
+     * then moves the database away, and keeps the signing journal.
+     */
+    record CheckpointRot(long atMillis, int node, long downMillis) implements Sudden {}
+
     /** A node loses its disk with the chain and the signing journal. It starts again with only its keys. */
     record DiskLost(long atMillis, int node, long downMillis) implements Sudden {}
 

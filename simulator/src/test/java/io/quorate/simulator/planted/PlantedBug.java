@@ -97,6 +97,15 @@ public enum PlantedBug {
     JOURNAL_CUT_TOO_EARLY(
             "the journal is cut before the finality above it is durable",
             leaveOut("protocol.replica.ConsensusEffects", "replace", "protocol.port.BlockStore", "sync")),
+    CHECKPOINT_AHEAD_OF_BLOCKS(
+            "a checkpoint is written before its blocks are durable",
+            leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "sync")),
+    LOG_CUT_WITHOUT_CHECKPOINT(
+            "the log of the state is cut although no checkpoint holds it",
+            leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "write")),
+    TREE_NOT_RECOVERED(
+            "a start reads the log of the state, and leaves the tree as it was at the checkpoint",
+            advise("protocol.checkpoint.StateRecovery", "complete", PlantedAdvice.Skip.class)),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
             leaveOut("ledger.Ledger", "refuse", "ledger.window.TransactionWindow", "knows")),

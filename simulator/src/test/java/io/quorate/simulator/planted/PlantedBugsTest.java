@@ -95,6 +95,9 @@ class PlantedBugsTest {
     private static final Set<PlantedBug> DESIGNED = Set.of(
             PlantedBug.PARENT_UNCHECKED,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
+            PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
+            PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
+            PlantedBug.TREE_NOT_RECOVERED,
             PlantedBug.SIGNS_WITHOUT_ASKING,
             PlantedBug.TOLD_VOTES_IGNORED,
             PlantedBug.TOLD_VOTES_NOT_WRITTEN);
@@ -194,6 +197,17 @@ class PlantedBugsTest {
                         new Fault.DiskLost(4_035, 0, 50),
                         new Fault.DiskLost(7_065, 0, 50),
                         new Fault.DiskLost(10_095, 0, 50)));
+    }
+
+    /** The nodes write a checkpoint at each block, and lose power at many different calls. */
+    @ParameterizedTest
+    @CsvSource({"CHECKPOINT_AHEAD_OF_BLOCKS", "LOG_CUT_WITHOUT_CHECKPOINT", "TREE_NOT_RECOVERED"})
+    void aStateThatDoesNotComeBackIsCaught(PlantedBug bug) {
+        List<Fault> faults = new ArrayList<>(List.of(new Fault.Checkpoints(0, 1)));
+        for (int crash = 0; crash < 60; crash++) {
+            faults.add(new Fault.Crash(200 + 150L * crash, crash % 4, crash, true, 10));
+        }
+        assertCaught(bug, Invariant.EQUAL_STATES, scenario(Collections.nCopies(4, 1L), faults.toArray(Fault[]::new)));
     }
 
     private static Scenario scenario(List<Long> powers, Fault... faults) {

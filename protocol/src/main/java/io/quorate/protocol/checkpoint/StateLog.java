@@ -1,4 +1,4 @@
-package io.quorate.storage;
+package io.quorate.protocol.checkpoint;
 
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
@@ -17,14 +17,16 @@ import java.util.function.BiConsumer;
  * <pre>
  *   (key length 2 | key | value length 4, or -1 if the entry was deleted | value)*
  * </pre>
+ *
+ * <p>Stateless and thread-safe.
  */
-final class StateLog {
+public final class StateLog {
     private static final int DELETED = -1;
 
     private StateLog() {}
 
     /** Leaves out the entries of the index. */
-    static byte[] encode(StateChanges changes, StateIndex index) {
+    public static byte[] encode(StateChanges changes, StateIndex index) {
         List<Map.Entry<StateKey, Optional<byte[]>>> logged = new ArrayList<>();
         changes.forEach((key, value) -> {
             if (!index.contains(key)) {

@@ -15,13 +15,24 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Repeats one run, and kills one node before and after each of its disk and network calls. The run includes a journal
- * compaction, checkpoints of the state and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
+ * compaction and changes of epochs, and the node must always recover. {@code -Dsweep.stride=1} kills at every call.
  */
 class CrashSweepTest {
     private static final int STRIDE = Integer.getInteger("sweep.stride", 97);
     private static final long VIEWS = 30;
     private static final int NODE = 1;
     private static final long ALL_UP_MILLIS = 21;
+
+    /** Off in most tests: a checkpoint syncs the store, so that a power loss has less to take. */
+    private boolean checkpoints;
+
+    @Test
+    void aNodeThatWritesCheckpointsSurvivesAKillOrAPowerFailureAtAnyCall() {
+        checkpoints = true;
+        sweep(false, 1L, 1L, 1L, 1L);
+        sweep(true, 1L, 4L, 1L);
+        sweepRestart(true, 1L, 4L, 1L);
+    }
 
     @Test
     void aNodeSurvivesAKillAtAnyCall() {
@@ -59,7 +70,7 @@ class CrashSweepTest {
         sweepRestart(true, 1L, 4L, 1L);
     }
 
-    private static void sweepRestart(boolean power, Long... powers) {
+    private void sweepRestart(boolean power, Long... powers) {
         int interruptedStarts = 0;
         int point = 0;
         for (boolean killed = true; killed; point += STRIDE) {
@@ -96,7 +107,7 @@ class CrashSweepTest {
         }
     }
 
-    private static void sweep(boolean power, Long... powers) {
+    private void sweep(boolean power, Long... powers) {
         int point = 0;
         int kills = 0;
         // A point after the last call kills no node. Then all calls have been tried.
@@ -111,13 +122,13 @@ class CrashSweepTest {
         assertThat(kills).isGreaterThan(500 / STRIDE);
     }
 
-    private static Scenario scenario(Fault.Crash crash, List<Long> powers) {
+    private Scenario scenario(Fault.Crash crash, List<Long> powers) {
         return new Scenario(
                 5,
                 powers,
                 List.of(),
                 Conditions.healthy(Delays.LAN),
-                List.of(new Fault.Checkpoints(0, 3), crash),
+                checkpoints ? List.of(new Fault.Checkpoints(0, 3), crash) : List.of(crash),
                 new Chain(100, 60, 700),
                 new ClientLoad(false, 20),
                 VIEWS);

@@ -33,7 +33,10 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Option(names = "--build", hidden = true, description = "The source tree of the first build.")
     private Path build = Path.of("");
 
-    @Option(names = "--against", paramLabel = "DIR", description = "Another built source tree, measured in turns.")
+    @Option(
+            names = "--against",
+            paramLabel = "DIR",
+            description = "Another built source tree, measured in turns; for HOUR, at the same time.")
     private Optional<Path> against = Optional.empty();
 
     @Option(
@@ -137,7 +140,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 ? new Row.Effort(Duration.ofSeconds(6), 4, Duration.ofMinutes(1))
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
         if (row == Row.HOUR) {
-            // In turns, each build would take an hour, and would have other neighbours on the machine.
+            // In turns, each build would take an hour, and would share the machine with different work.
             atOnce(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
             return;
         }

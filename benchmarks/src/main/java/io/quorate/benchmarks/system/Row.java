@@ -70,7 +70,7 @@ enum Row {
 
     /**
      * On a network of its own. Its clients write a million keys, and then the same ones again. With four keys in a
-     * transaction, a slow network gets there too.
+     * transaction, even a slow network writes them all within the hour.
      */
     private static void hour(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
@@ -81,7 +81,7 @@ enum Row {
             String after = " after " + effort.lasting().toMinutes() + " minutes of load";
             sink.add("keys" + after, (double) own.keys());
             sink.add("resident memory" + after + ", MB", (double) own.residentMegabytes());
-            sink.add("transactions/s in those minutes", load.rate());
+            sink.add("transactions/s of 4 operations meanwhile, all networks running at once", load.rate());
         }
     }
 

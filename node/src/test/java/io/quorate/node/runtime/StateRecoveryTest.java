@@ -53,9 +53,10 @@ class StateRecoveryTest {
     private static final int KEYS = 2_000;
     private static final int SECTOR = 512;
 
-    /** Each file is cut at this many lengths. The build tries a part of them and of the sectors; {@code -Dsweep.stride=1} all. */
+    /** Number of lengths at which a file may be cut. */
     private static final int CUTS = 64;
 
+    /** The build tries every eighth length and sector. {@code -Dsweep.stride=1} tries all. */
     private static final int STRIDE = Integer.getInteger("sweep.stride", 8);
 
     @TempDir
@@ -104,7 +105,7 @@ class StateRecoveryTest {
 
     /**
      * Undoes the writes of a checkpoint one by one, the last first, and starts a store from what is left each time. The
-     * database writes its log of commits, the table, a second name of the table, its list of tables, and the cut.
+     * database writes its log of commits, the table, the table under its final name, its list of tables, and the cut.
      */
     @Test
     void aStoreRecoversFromAKillAtEachWriteOfACheckpoint() throws IOException {
@@ -122,6 +123,7 @@ class StateRecoveryTest {
         String log = name(".log");
         String table = name(".sst");
         String tables = new String(file(files, "CURRENT"), StandardCharsets.US_ASCII).strip();
+        files.remove("LOG"); // RocksDB's messages for people
         assertThat(files.keySet().stream().filter(name -> !Arrays.equals(files.get(name), before.get(name))))
                 .containsExactlyInAnyOrder(log, table, tables);
 
@@ -190,7 +192,7 @@ class StateRecoveryTest {
         }
     }
 
-    /** The entries, also pages of the tree, in which a store differs from the one that never crashed. */
+    /** The values in which a store differs from the one that never crashed, and the pages of that one's tree. */
     private List<StateKey> differences(BlockStore store) {
         return Stream.concat(
                         neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.VALUE::numbered))
@@ -233,6 +235,27 @@ class StateRecoveryTest {
         Files.write(table, bytes);
 
         assertRefused("checksum");
+    }
+
+    /** A start reads only a little of a large checkpoint. */
+    @Test
+    void damageThatTheStartDoesNotReadIsFoundByALaterRead() throws IOException {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 60);
+            checkpoint(store);
+        }
+        Path table = newest(".sst");
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(table, bytes);
+
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            assertThatThrownBy(() -> differences(store))
+                    .isInstanceOf(StorageException.class)
+                    .hasMessageContainingAll("is damaged", "checksum", "move that directory away");
+        }
     }
 
     @Test

@@ -78,12 +78,12 @@ public final class MemoryStateDisk implements StateDisk, ReadableState {
         }
     }
 
-    /** Follows a power loss of the store: a cut is lost unless a later commit has survived. */
+    /** Follows a power loss of the store: a cut is lost unless a later commit has survived, even one that was synced. */
     public void losePower() {
         cuts.tailMap(store.height().number(), true).clear();
     }
 
-    /** Damages the checkpoint, if there is one, so that the next start fails. */
+    /** Makes the next start fail, if there is a checkpoint. A real store may find damage later, when it reads that part. */
     public void rot() {
         damaged = !checkpoint.isEmpty();
     }

@@ -102,16 +102,17 @@ final class LaterMix {
             // A node that lost its signing history counts as Byzantine. Without other Byzantine validators more nodes
             // may lose it.
             faulty = operatorRandom.happens(0.5) ? List.of() : faulty;
-            for (int node : mayForget(faulty, faults)) {
+            SortedSet<Integer> forgetting = mayForget(faulty, faults);
+            for (int node : forgetting) {
                 faults.addAll(operatorFaults(node));
+            }
+            if (seed >= FIRST_CHECKPOINTS) {
+                faults.addAll(checkpoints(forgetting));
             }
         }
         SeededRandom sentryRandom = SeededRandom.of(drawn.seed(), "sentries");
         if (seed >= FIRST_SENTRIES && drawn.nodes() > 2 && sentryRandom.happens(0.4)) {
             faults.add(sentry(sentryRandom));
-        }
-        if (seed >= FIRST_CHECKPOINTS) {
-            faults.addAll(checkpoints());
         }
         ClientLoad clientLoad =
                 new ClientLoad(drawn.clientLoad().lesson(), drawn.clientLoad().perSecond(), random.happens(0.7));
@@ -203,13 +204,22 @@ final class LaterMix {
         return added;
     }
 
-    /** A node that loses only its database still knows what it signed, so this may happen to any one node. */
-    private List<Fault> checkpoints() {
+    /**
+     * Half of the seeds have checkpoints. A checkpoint syncs the store, so only the others lose many blocks with the
+     * power. A damaged one costs a node its chain, so it hits only a node that may lose its whole disk.
+     */
+    private List<Fault> checkpoints(SortedSet<Integer> mayForget) {
         SeededRandom from = SeededRandom.of(drawn.seed(), "checkpoints");
-        Fault written = new Fault.Checkpoints(0, from.between(1, 8));
-        Fault damaged =
-                new Fault.CheckpointRot(from.below(horizon), from.below(drawn.nodes()), from.between(10L, 3_000L));
-        return from.happens(0.3) ? List.of(written, damaged) : List.of(written);
+        List<Fault> added = new ArrayList<>();
+        if (from.happens(0.5)) {
+            added.add(new Fault.Checkpoints(0, from.between(1, 12)));
+            for (int node : mayForget) {
+                if (from.happens(0.5)) {
+                    added.add(new Fault.CheckpointRot(from.below(horizon), node, from.between(10L, 3_000L)));
+                }
+            }
+        }
+        return added;
     }
 
     private Fault sentry(SeededRandom from) {

@@ -138,15 +138,15 @@ public sealed interface Fault {
     record BitRot(long atMillis, int node) implements Sudden {}
 
     /**
-     * From a time on, honest nodes write their state in checkpoints, so that other faults meet these writes. Until then
+     * From a time on to the end of the run, honest nodes write their state in checkpoints, so that other faults meet these writes. Until then
      * a start reads the log of all blocks.
      *
      * @param blocks number of blocks between two checkpoints
      */
-    record Checkpoints(long fromMillis, int blocks) implements Lasting {}
+    record Checkpoints(long atMillis, int blocks) implements Sudden {}
 
     /**
-     * A node's checkpoint, if it has one, is damaged while the node is down. The node must refuse to start. Its operator
+     * A node's checkpoint, if it has one, is damaged while the node is down. The next start finds the damage. The operator
      * then moves the database away, and keeps the signing journal.
      */
     record CheckpointRot(long atMillis, int node, long downMillis) implements Sudden {}

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every invariant holds for every seed of the fixed corpus. A seed that once failed stays in the corpus. Each build runs
@@ -47,10 +50,10 @@ class CorpusTest {
 
     private static final int SENTRIES_RANGE = 24;
 
-    /** First seed whose nodes write checkpoints of their state. */
+    /** First seed whose nodes may write checkpoints of their state. */
     private static final long CHECKPOINTS = 300_000_000_000L;
 
-    private static final int CHECKPOINTS_RANGE = 40;
+    private static final int SEEDS_OF_A_KIND = 5;
 
     /** Seeds that once revealed a bug in the protocol or in the simulator. */
     private static final List<Long> REMEMBERED = List.of(
@@ -168,12 +171,18 @@ class CorpusTest {
         assertThat(failures).isEmpty();
     }
 
-    @Test
-    void everyInvariantHoldsWithCheckpoints() {
+    @ParameterizedTest
+    @ValueSource(classes = {Fault.Checkpoints.class, Fault.CheckpointRot.class})
+    void everyInvariantHoldsWithCheckpoints(Class<?> kind) {
+        List<Long> seeds = LongStream.range(CHECKPOINTS, CHECKPOINTS + 1_000)
+                .mapToObj(Corpus::seed)
+                .filter(seed ->
+                        RandomMix.of(seed, Corpus.SMALL_VIEWS).faults().stream().anyMatch(kind::isInstance))
+                .limit(SEEDS_OF_A_KIND)
+                .toList();
         List<String> failures = new ArrayList<>();
-        LongStream.range(CHECKPOINTS, CHECKPOINTS + CHECKPOINTS_RANGE)
-                .filter(Corpus::isChosen)
-                .forEach(seed -> run(Corpus.seed(seed), Corpus.SMALL_VIEWS, failures));
+        seeds.forEach(seed -> run(seed, Corpus.SMALL_VIEWS, failures));
+        assertThat(seeds).hasSize(SEEDS_OF_A_KIND);
         assertThat(failures).isEmpty();
     }
 

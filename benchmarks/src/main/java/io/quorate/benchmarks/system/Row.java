@@ -81,7 +81,7 @@ enum Row {
             String after = " after " + effort.lasting().toMinutes() + " minutes of load";
             sink.add("keys" + after, (double) own.keys());
             sink.add("resident memory" + after + ", MB", (double) own.residentMegabytes());
-            sink.add("transactions/s of 4 operations meanwhile, all networks running at once", load.rate());
+            sink.add("transactions/s of 4 operations meanwhile", load.rate());
         }
     }
 

@@ -6,7 +6,7 @@ package io.quorate.node.p2p;
  * bytes of each lane out: with blocks of 1 MiB, up to 2.5 MiB for a peer. Thread-safe.
  */
 final class SendBudget {
-    /** Budget of all peers: a quarter of the smallest heap that a node runs with. */
+    /** Budget of all peers: a sixteenth of the heap that the launcher allows. */
     static final long BYTES = 64L << 20;
 
     /** Maximum for one peer that is neither a validator nor reserved: twice the size of a block range response. */

@@ -192,7 +192,7 @@ class StateRecoveryTest {
         }
     }
 
-    /** The values in which a store differs from the one that never crashed, and the pages of that one's tree. */
+    /** The keys at which a store differs from the one that never crashed: of any value, or of a page of the right tree. */
     private List<StateKey> differences(BlockStore store) {
         return Stream.concat(
                         neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.VALUE::numbered))

@@ -78,7 +78,7 @@ public final class MemoryStateDisk implements StateDisk, ReadableState {
         }
     }
 
-    /** Follows a power loss of the store: a cut is lost unless a later commit has survived, even one that was synced. */
+    /** Follows a power loss of the store: even a synced cut is lost, unless a later commit has survived. */
     public void losePower() {
         cuts.tailMap(store.height().number(), true).clear();
     }

@@ -38,7 +38,7 @@ final class LaterMix {
     /** First seed whose validators may stand behind a sentry, and may listen before their first vote. */
     static final long FIRST_SENTRIES = 2_000_000_000;
 
-    /** First seed whose nodes write checkpoints of their state, and may find one damaged. */
+    /** First seed whose nodes may write checkpoints of their state, and may find one damaged. */
     static final long FIRST_CHECKPOINTS = 300_000_000_000L;
 
     /** Upper bound of the calls to disk and network during a start. */
@@ -205,8 +205,8 @@ final class LaterMix {
     }
 
     /**
-     * Half of the seeds have checkpoints. A checkpoint syncs the store, so only the others lose many blocks with the
-     * power. A damaged one costs a node its chain, so it hits only a node that may lose its whole disk.
+     * Half of the seeds have checkpoints. A checkpoint syncs the store, so only seeds without them lose many blocks in a
+     * power cut. A damaged checkpoint costs a node its chain, so it hits only a node that may lose its whole disk.
      */
     private List<Fault> checkpoints(SortedSet<Integer> mayForget) {
         SeededRandom from = SeededRandom.of(drawn.seed(), "checkpoints");

@@ -138,8 +138,8 @@ public sealed interface Fault {
     record BitRot(long atMillis, int node) implements Sudden {}
 
     /**
-     * From a time on to the end of the run, honest nodes write their state in checkpoints, so that other faults meet these writes. Until then
-     * a start reads the log of all blocks.
+     * Honest nodes begin to write their state in checkpoints, and do so until the run ends. Other faults then meet these
+     * writes. Without checkpoints, a start reads the log of all blocks.
      *
      * @param blocks number of blocks between two checkpoints
      */

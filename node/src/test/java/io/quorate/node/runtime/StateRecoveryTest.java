@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,10 @@ class StateRecoveryTest {
                 RocksBlockStore store = open(base)) {
             grow(store, 5);
             assertThat(differences(store)).isEmpty();
+            for (int number = 0; number < KEYS; number++) {
+                StateKey key = Space.VALUE.numbered(number);
+                assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
+            }
         }
     }
 
@@ -224,15 +229,7 @@ class StateRecoveryTest {
 
     @Test
     void aDamagedCheckpointStopsTheStartAndSaysWhatToDo() throws IOException {
-        try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store = open(base)) {
-            grow(store, 3);
-            checkpoint(store);
-        }
-        Path table = newest(".sst");
-        byte[] bytes = Files.readAllBytes(table);
-        bytes[100] ^= 1;
-        Files.write(table, bytes);
+        writeDamagedCheckpoint(3, length -> 100);
 
         assertRefused("checksum");
     }
@@ -240,15 +237,7 @@ class StateRecoveryTest {
     /** A start reads only a little of a large checkpoint. */
     @Test
     void damageThatTheStartDoesNotReadIsFoundByALaterRead() throws IOException {
-        try (BasePath base = BasePath.open(directory);
-                RocksBlockStore store = open(base)) {
-            grow(store, 60);
-            checkpoint(store);
-        }
-        Path table = newest(".sst");
-        byte[] bytes = Files.readAllBytes(table);
-        bytes[bytes.length / 2] ^= 1;
-        Files.write(table, bytes);
+        writeDamagedCheckpoint(60, length -> length / 2);
 
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store = open(base)) {
@@ -290,6 +279,19 @@ class StateRecoveryTest {
             assertThatThrownBy(() -> StoreRestorer.open(base, genesis.chain()))
                     .hasMessageContaining("move that directory away");
         }
+    }
+
+    /** Flips a bit of the checkpoint's table, at a place that follows from the table's length. */
+    private void writeDamagedCheckpoint(int blocks, IntUnaryOperator place) throws IOException {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, blocks);
+            checkpoint(store);
+        }
+        Path table = newest(".sst");
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[place.applyAsInt(bytes.length)] ^= 1;
+        Files.write(table, bytes);
     }
 
     private void assertRefused(String reason) {

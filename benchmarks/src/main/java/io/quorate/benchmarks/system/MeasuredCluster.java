@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * The validators of a development chain, each a process of the same build, on free loopback ports and with a temporary
- * base path. They have the options of a node that does not share its cores.
+ * base path. They have the options that the launcher gives every node.
  */
 final class MeasuredCluster implements AutoCloseable {
     private static final List<DevelopmentKeys> KEYS =

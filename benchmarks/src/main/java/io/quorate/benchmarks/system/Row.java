@@ -95,7 +95,7 @@ enum Row {
                         .rate());
     }
 
-    /** At a rate that every build should hold. This compares builds best, as neighbours disturb it least. */
+    /** At a rate that every build should hold. */
     private static void cpu(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
         Load load = cluster.load(WARMUP, effort.step(), "--rate", "1000");

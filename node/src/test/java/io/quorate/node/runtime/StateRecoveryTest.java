@@ -66,6 +66,7 @@ class StateRecoveryTest {
     private final Genesis genesis = Chains.load("local4");
     private final List<Hash> roots = new ArrayList<>();
     private final MemoryBlockStore neverCrashed = new MemoryBlockStore();
+    private int maxValueBytes = 200;
 
     @Test
     void aStoreThatLostPowerAHundredTimesHasTheRootsOfOneThatNeverDid() throws IOException {
@@ -106,6 +107,23 @@ class StateRecoveryTest {
                 assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
             }
         }
+    }
+
+    /** A start makes the tree in parts of 512 KiB. These blocks leave about 3 MB of values. */
+    @Test
+    void aStoreRecoversFromALogThatIsLongerThanOnePart() throws IOException {
+        String table;
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = open(base)) {
+            grow(store, 40);
+            checkpoint(store);
+            table = name(".sst");
+            maxValueBytes = 10_000;
+            grow(store, 40);
+        }
+        assertThat(name(".sst")).as("the last checkpoint").isEqualTo(table);
+
+        assertRecovers(files(), "a long log", 79, 79);
     }
 
     /**
@@ -336,7 +354,7 @@ class StateRecoveryTest {
         Overlay overlay = new Overlay(store.state());
         for (int i = 0; i < 20; i++) {
             overlay.delete(Space.VALUE.numbered(random.nextInt(KEYS)));
-            overlay.put(Space.VALUE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(200)]);
+            overlay.put(Space.VALUE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(maxValueBytes)]);
         }
         Hash root = StateTree.update(overlay);
         commit(store, root, new StateChanges(overlay.changes()));

@@ -60,6 +60,12 @@ public final class ClusterBenchmark implements Callable<Integer> {
     private long keys;
 
     @Option(
+            names = "--writing-minutes",
+            paramLabel = "N",
+            description = "With --keys: stop writing after N minutes, and measure a slow build with fewer keys.")
+    private long writingMinutes = Long.MAX_VALUE;
+
+    @Option(
             names = "--short",
             description = "A few minutes: fewer and shorter runs, less warm-up. Good for comparisons only.")
     private boolean brief;
@@ -121,17 +127,40 @@ public final class ClusterBenchmark implements Callable<Integer> {
             measure(row, "", figures);
         }
         if (keys > 0) {
-            for (MeasuredCluster cluster : clusters) {
-                System.err.println(cluster + ": writing keys");
-                cluster.fill(keys);
-            }
-            String prefix = String.format(Locale.ROOT, "%,d keys or more: ", keys);
+            String prefix = "large state: ";
+            // One network alone leaves the processors idle while it waits for its disk or its next load.
+            atOnce(index -> {
+                fill(clusters.get(index));
+                sink(index, prefix, figures)
+                        .add("keys", (double) clusters.get(index).keys());
+            });
             for (Row row : warm) {
                 measure(row, prefix, figures);
             }
             if (warm.contains(Row.GROWTH)) {
                 figures.addPercent(prefix + "% of the throughput at first", prefix + Row.THROUGHPUT, Row.THROUGHPUT);
             }
+        }
+    }
+
+    /** Writes new keys until there are enough, or until the time for that is over. */
+    private void fill(MeasuredCluster cluster) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        long minutes = 0;
+        while (cluster.keys() < keys && minutes < writingMinutes) {
+            // A slow build needs more than the usual time-out for so many operations.
+            var unused = cluster.load(
+                    Duration.ZERO,
+                    Duration.ofSeconds(40),
+                    "--clients",
+                    "600",
+                    "--operations",
+                    "32",
+                    "--timeout",
+                    "60s");
+            minutes = Duration.ofNanos(System.nanoTime() - start).toMinutes();
+            System.err.println(
+                    String.format(Locale.ROOT, "%s: %,d keys after %d min", cluster, cluster.keys(), minutes));
         }
     }
 

@@ -258,13 +258,6 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
-    /** Writes until there are this many keys. */
-    void fill(long wanted) throws IOException, InterruptedException {
-        while (keys < wanted) {
-            var unused = load(Duration.ZERO, Duration.ofSeconds(20), "--clients", "600", "--operations", "32");
-        }
-    }
-
     /** Waits up to a minute until the validators take less than a tenth of a core. After a load they compile and compact. */
     void awaitQuiet() throws InterruptedException {
         for (int second = 0; second < 60; second++) {

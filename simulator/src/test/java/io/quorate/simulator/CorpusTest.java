@@ -8,6 +8,7 @@ import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class CorpusTest {
     /** First seed whose nodes may write checkpoints of their state. */
     private static final long CHECKPOINTS = 300_000_000_000L;
 
-    private static final int SEEDS_OF_A_KIND = 5;
+    private static final int SEEDS_OF_A_KIND = 20;
 
     /** Seeds that once revealed a bug in the protocol or in the simulator. */
     private static final List<Long> REMEMBERED = List.of(
@@ -180,9 +181,11 @@ class CorpusTest {
                         RandomMix.of(seed, Corpus.SMALL_VIEWS).faults().stream().anyMatch(kind::isInstance))
                 .limit(SEEDS_OF_A_KIND)
                 .toList();
-        List<String> failures = new ArrayList<>();
-        seeds.forEach(seed -> run(seed, Corpus.SMALL_VIEWS, failures));
         assertThat(seeds).hasSize(SEEDS_OF_A_KIND);
+        List<String> failures = new ArrayList<>();
+        IntStream.range(0, SEEDS_OF_A_KIND)
+                .filter(Corpus::isChosen)
+                .forEach(index -> run(seeds.get(index), Corpus.SMALL_VIEWS, failures));
         assertThat(failures).isEmpty();
     }
 

@@ -19,8 +19,11 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code scripts/benchmark cluster}: measures a network of four validators, or two builds of it in turns. */
 @Command(
@@ -56,7 +59,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "Then write until there are at least N keys, and measure all but COLD and HOUR again.")
+            description =
+                    "Then write until there are at least N keys, in all networks at the same time, and measure all"
+                            + " but COLD and HOUR again.")
     private long keys;
 
     @Option(
@@ -72,6 +77,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     @Parameters(paramLabel = "ROW", description = "What to measure: ${COMPLETION-CANDIDATES}. Default: all but HOUR.")
     private List<Row> rows = List.copyOf(EnumSet.complementOf(EnumSet.of(Row.HOUR)));
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     private final List<MeasuredCluster> clusters = new ArrayList<>();
 
@@ -89,6 +97,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (writingMinutes < 1 || (writingMinutes != Long.MAX_VALUE && keys <= 0)) {
+            throw new ParameterException(spec.commandLine(), "--writing-minutes needs --keys, and an N of at least 1.");
+        }
         String machine = Figures.machine();
         for (String chain : chains) {
             clusters.add(MeasuredCluster.of(build, build, chain));

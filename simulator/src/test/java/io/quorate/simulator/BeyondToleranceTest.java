@@ -12,6 +12,7 @@ import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With more Byzantine validators than tolerated, a run reports which invariant was lost and accuses no honest node. */
@@ -40,6 +41,7 @@ class BeyondToleranceTest {
 
     // Accountable safety: consensus.md, Evidence.
     @Test
+    @Tag("long")
     void forensicsNamesTheTwinsThatForkedPartitionedNodes() {
         int forks = 0;
         List<Evidence> collusions = new ArrayList<>();

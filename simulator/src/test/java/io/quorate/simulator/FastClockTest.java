@@ -12,6 +12,7 @@ import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts the blocks of four busy validators in half a minute, one of which has a fault. */
@@ -38,6 +39,7 @@ class FastClockTest {
 
     /** consensus.md, Nullify: the blocks of a fast clock have to wait, and nobody waits for them again and again. */
     @Test
+    @Tag("long")
     void aFastClockCostsNoMoreThanASilentLeader() {
         long silent = blocksWith(new Fault.Crash(100, 3, 0, false, MILLIS));
         long fast = blocksWith(new Fault.ClockJump(100, 3, 5_000));

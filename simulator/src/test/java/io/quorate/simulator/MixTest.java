@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class MixTest {
             List.of(CharacterKind.OVER_LIMIT, CharacterKind.BAD_TRANSACTION, CharacterKind.FORGE_EVIDENCE);
 
     @Test
+    @Tag("long")
     void theSameSeedGivesTheSameEvents() {
         for (long seed = 1; seed < 5; seed++) {
             Scenario scenario = RandomMix.of(seed, 30);

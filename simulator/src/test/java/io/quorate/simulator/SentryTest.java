@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,12 +87,14 @@ class SentryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 12, 20})
+    @Tag("long")
     void aValidatorBehindASentryLeadsItsShare(int nodes) {
         Counter counter = run(nodes, List.of(new Fault.Behind(0, 3_600_000, HIDDEN, 1)));
         assertThat(counter.hidden.size()).isGreaterThanOrEqualTo((int) (0.8 * VIEWS / nodes));
     }
 
     @Test
+    @Tag("long")
     void inAFullMeshNobodyForwardsVotes() {
         assertThat(run(20, List.of()).forwarded).isZero();
     }

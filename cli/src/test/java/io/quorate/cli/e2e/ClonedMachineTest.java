@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** operations.md, The signing journal: a copy of a validator's machine runs beside it, with real keys. */
+@Tag("long")
 class ClonedMachineTest {
     @TempDir
     private Path directory = Path.of("");

@@ -6,6 +6,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class ContainerTest {
     }
 
     @Test
+    @Tag("long")
     void eitherTheBasePathOrTmpMustAllowCode() throws Exception {
         Programs.Ran ran = contained("""
                 mount -t tmpfs -o noexec none base

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class DevnetTest {
     }
 
     @Test
+    @Tag("long")
     void theDemonstrationEndsOnAllThreeValidators() throws Exception {
         try (NodeProcess devnet = start("--exit-after-demo")) {
             assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
@@ -72,6 +74,7 @@ class DevnetTest {
 
     /** Uses SIGTERM, because a background process may have to ignore Ctrl-C. Both are handled in the same way. */
     @Test
+    @Tag("long")
     void sigtermStopsAllValidatorsAndReportsNoneAsLost() throws Exception {
         try (NodeProcess devnet = start(
                 "--validators", "4", "--base-path", directory.resolve("kept").toString())) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * operations.md, Recording: a validator records, is killed, and records again. Both recordings are replayed.
  * RecordedNodesTest replays the recording of a validator with peers.
  */
+@Tag("long")
 class FlightRecorderTest {
     @TempDir
     private Path directory = Path.of("");

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** operations.md, HTTP: the health checks of load balancers, orchestrators and the container image. */
+@Tag("long")
 class HealthTest {
     @TempDir
     private Path directory = Path.of("");

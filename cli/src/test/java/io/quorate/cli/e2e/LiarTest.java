@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs one Byzantine validator among four real processes. Each build tests one that is punished and one that is banned.
  * {@code -Dliars=all} tests all. In each build, CharactersTest does so in the simulator.
  */
+@Tag("long")
 class LiarTest {
     private static final Set<String> IN_EACH_BUILD = Set.of("equivocate", "flood");
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** network.md, Discovery: a node can restart without its bootnode. Uses the documented command lines word for word. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("long")
 class NodeRestartTest {
     private Path directory = Path.of("");
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -246,6 +247,7 @@ class ReceiptsTest {
     /** Runs the commands of the documentation's pages in order, only with another node address. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
     void theCommandsInTheDocumentationWork(@TempDir Path directory) throws Exception {
         Programs.orFailInCi("curl", "apt-get install curl");
         Programs.orFailInCi("jq", "apt-get install jq");

@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -72,6 +73,7 @@ class VotingOverRpcTest {
     /** Only the node's address differs from the page. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
     void theCommandsInVotingMdWork() throws Exception {
         Document page = Document.of("voting.md");
         List<String> blocks = page.blocks("sh");

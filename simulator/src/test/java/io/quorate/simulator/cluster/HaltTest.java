@@ -8,6 +8,7 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests halting all nodes at one height: operations.md, Stopping all at one height. */
@@ -126,6 +127,7 @@ class HaltTest {
 
     /** Blocks above the halt height may be of the next version, which this version must not execute. */
     @Test
+    @Tag("long")
     void aNodeThatIsBehindTakesNoBlocksAboveTheHaltHeight() {
         for (long seed = 1; seed <= 20; seed++) {
             // With message loss, some blocks get no certificate of their own.

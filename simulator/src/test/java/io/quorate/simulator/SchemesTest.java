@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,7 +68,6 @@ class SchemesTest {
     /** Nothing may depend on the fresh randomness of real signatures, which simulated runs do without. */
     @ParameterizedTest
     @MethodSource("schemes")
-    @Tag("long")
     void anEquivocatorIsPunishedAndTheRunCanBeRepeated(String scheme) {
         RunResult result = run(scheme, CharacterKind.EQUIVOCATE);
         assertThat(result.violation()).isEmpty();

@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs one Byzantine validator among four real processes. Each build tests one that is punished and one that is banned.
- * {@code -Dliars=all} tests all. In each build, CharactersTest does so in the simulator.
+ * Runs one Byzantine validator among four real processes. The profile {@code long} tests all liars. Without
+ * {@code -Dliars=all}, one is punished and one is banned. In each build, CharactersTest runs them in the simulator.
  */
 @Tag("long")
 class LiarTest {
-    private static final Set<String> IN_EACH_BUILD = Set.of("equivocate", "flood");
+    private static final Set<String> SAMPLE = Set.of("equivocate", "flood");
 
     private static final boolean ALL = "all".equals(System.getProperty("liars"));
 
@@ -54,7 +54,7 @@ class LiarTest {
     }
 
     private void startWithDaveAs(String character) throws IOException, InterruptedException {
-        assumeTrue(ALL || IN_EACH_BUILD.contains(character), "run with -Dliars=all");
+        assumeTrue(ALL || SAMPLE.contains(character), "run with -Dliars=all");
         for (Member member : honest) {
             testNetwork.start(member);
         }
@@ -66,7 +66,6 @@ class LiarTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"equivocate", "nullify-and-finalize", "double-notarize+replay"})
-    @Tag("long")
     void anEquivocatorIsPunishedOnceAndLeavesTheNextSet(String character) throws Exception {
         startWithDaveAs(character);
         for (Member member : honest) {

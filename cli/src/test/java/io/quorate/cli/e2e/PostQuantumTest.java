@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs validators whose votes a quantum computer cannot forge, one of them a liar. Each build tests one scheme, and
  * {@code -Dschemes=all} all.
  */
-@Tag("long")
 class PostQuantumTest {
     private static final long SEED = 20251222;
     private static final int FLIPS = 2_000;

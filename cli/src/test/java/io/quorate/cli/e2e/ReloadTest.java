@@ -10,12 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** operations.md, Changing settings while it runs: {@code SIGHUP} reloads log levels and reserved peers. */
-@Tag("long")
 class ReloadTest {
     @TempDir
     private Path directory = Path.of("");

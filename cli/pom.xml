@@ -195,6 +195,9 @@
         <!-- What is packaged is tested as it is installed: *IT, after the jar is made. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <forkCount>2</forkCount>
+        </configuration>
         <executions>
           <execution>
             <id>distribution</id>

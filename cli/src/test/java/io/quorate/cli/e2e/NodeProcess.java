@@ -2,7 +2,6 @@ package io.quorate.cli.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -11,19 +10,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Runs a {@code quorate} command line as a child process, which ends when this process ends. */
 final class NodeProcess implements AutoCloseable {
-    /** Options that make short runs cheaper. Classes that our own compiler made need no verification. */
-    static final List<String> SHORT_RUN = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-Xmx256m");
-
     private static final long TIMEOUT_SECONDS = 120;
 
     private final Process process;
@@ -50,21 +39,16 @@ final class NodeProcess implements AutoCloseable {
     static NodeProcess start(List<String> launcher, Path directory, String name, String program, List<String> words)
             throws IOException {
         List<String> command = new ArrayList<>(launcher);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(ChildJava.PROGRAM);
         // The JVM options of this process, such as a coverage agent.
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(SHORT_RUN);
-        command.add("-Xms64m");
-        // On the class path, Java would check the signature of this large jar at each start.
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> entry.contains("bcprov"))
-                .forEach(jar -> command.add("-Xbootclasspath/a:" + jar));
+        command.addAll(ChildJava.options());
         // So that nodes write checkpoints of their state all the time: under load, each second or more often.
         command.add("-Dquorate.stateBufferKiB=64");
         // So that the temporary files of a killed node are deleted with the test's directory.
         command.add("-Djava.io.tmpdir=" + directory);
         command.add("-Duser.home=" + directory);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), program));
+        command.add(program);
         command.addAll(words);
         Path out = directory.resolve(name + ".out");
         Path err = directory.resolve(name + ".err");

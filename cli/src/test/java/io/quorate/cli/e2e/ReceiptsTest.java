@@ -89,9 +89,9 @@ class ReceiptsTest {
         Path loaded = directory.resolve("loaded.log");
 
         List<String> command = new ArrayList<>(List.of("/usr/bin/env", "-i"));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(NodeProcess.SHORT_RUN);
-        command.addAll(List.of("-Xlog:class+load:file=" + loaded, "-cp", Shell.classPath(), "io.quorate.cli.Main"));
+        command.add(ChildJava.PROGRAM);
+        command.addAll(ChildJava.options());
+        command.addAll(List.of("-Xlog:class+load:file=" + loaded, "io.quorate.cli.Main"));
         command.addAll(verification(directory));
 
         Programs.Ran ran = Programs.run(directory, "", command);

@@ -15,10 +15,8 @@ record Shell(Path directory, Path bash) {
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Path quorate = Files.writeString(
                 bin.resolve("quorate"),
-                "#!/bin/bash\nexec '" + Path.of(System.getProperty("java.home"), "bin", "java")
-                        + "' " + String.join(" ", NodeProcess.SHORT_RUN) + " -Duser.home='"
-                        + directory + "' -cp '" + classPath()
-                        + "' io.quorate.cli.Main \"$@\"\n");
+                "#!/bin/bash\nexec '" + ChildJava.PROGRAM + "' '" + String.join("' '", ChildJava.options())
+                        + "' -Duser.home='" + directory + "' io.quorate.cli.Main \"$@\"\n");
         Files.setPosixFilePermissions(quorate, PosixFilePermissions.fromString("rwxr-xr-x"));
         return new Shell(directory, bash);
     }

@@ -76,7 +76,7 @@ final class TestNetwork implements AutoCloseable {
                 NodeProcess.start(
                         directory,
                         member.name(),
-                        "io.quorate.node.runtime.ByzantineNode",
+                        ByzantineNode.class.getName(),
                         List.of(
                                 character,
                                 member.name(),

@@ -1,4 +1,4 @@
-package io.quorate.node.runtime;
+package io.quorate.cli.e2e;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;

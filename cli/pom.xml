@@ -197,6 +197,9 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
+          <systemPropertyVariables>
+            <class-archive>false</class-archive>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>

@@ -2,16 +2,17 @@ package io.quorate.cli.e2e;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The Java options of the processes that tests start. They make a start cheap, because a build has more than a hundred.
+ * The Java options of the processes that tests start. They make a start cheap, because a build has about ninety.
  * A class archive saves a third of a node's start. The first test that needs it makes it, in {@code target}.
  */
 final class ChildJava {
@@ -40,6 +41,11 @@ final class ChildJava {
     private static final Pattern LEFT_OUT =
             Pattern.compile("^#|^@cp| source: |Proxy[0-9]|jfr|EventHandler|^@lambda-.*(picocli|amazon|quorate/cli)");
 
+    /** False for the tests of the packages: they start too few processes to pay for an archive. */
+    private static final boolean USE_ARCHIVE = Boolean.parseBoolean(System.getProperty("class-archive", "true"));
+
+    private static final int TIMEOUT_MINUTES = 5;
+
     private static final Path HOME = Path.of("target", "child-java").toAbsolutePath();
 
     /** Java ignores an archive of another Java or of changed jars, so these are part of its name. */
@@ -54,8 +60,10 @@ final class ChildJava {
     /** The options up to the main class, with the class path of this process. */
     static List<String> options() throws IOException {
         List<String> options = shortRun(jarsFirst());
-        if (prepareArchive()) {
+        if (USE_ARCHIVE && prepareArchive()) {
             options.add("-XX:SharedArchiveFile=" + ARCHIVE);
+            // Java would warn about an archive on standard output, which tests read.
+            options.add("-Xlog:cds*=off");
         }
         return options;
     }
@@ -81,7 +89,6 @@ final class ChildJava {
     /** False while another process of this build makes the archive, and if this Java makes none. */
     private static synchronized boolean prepareArchive() throws IOException {
         if (!Files.exists(ARCHIVE)) {
-            Files.createDirectories(HOME);
             try (FileChannel lock = FileChannel.open(HOME.resolveSibling("child-java.lock"), CREATE, WRITE)) {
                 if (lock.tryLock() != null && !Files.exists(ARCHIVE)) {
                     makeArchive();
@@ -95,53 +102,65 @@ final class ChildJava {
     }
 
     private static void makeArchive() throws IOException, InterruptedException {
-        for (Path outdated : files()) {
-            Files.delete(outdated);
+        try (Stream<Path> outdated = Files.walk(HOME)) {
+            for (Path file : outdated.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
         }
-        Programs.Ran devnet = run(
+        Files.createDirectories(HOME);
+        Path made = HOME.resolve("made");
+        try {
+            if (listClasses() && dump(made) && works(made)) {
+                Files.move(made, ARCHIVE, StandardCopyOption.ATOMIC_MOVE);
+            }
+        } finally {
+            // An empty archive keeps later tests from trying again.
+            if (ARCHIVE.toFile().createNewFile()) {
+                System.err.println("!! There is no class archive, so the tests take longer: see the output in " + HOME);
+            }
+        }
+    }
+
+    /** Runs a small network, whose processes write down the classes that they load. */
+    private static boolean listClasses() throws IOException, InterruptedException {
+        return succeeds(
                 jarsFirst(),
                 "-XX:DumpLoadedClassList=" + HOME.resolve("%p.list"),
+                "-Djava.io.tmpdir=" + HOME,
                 "io.quorate.cli.Main",
                 "devnet",
                 "--validators=2",
                 "--exit-after-demo");
-        assertThat(devnet.status()).as(devnet.toString()).isZero();
+    }
 
+    private static boolean dump(Path archive) throws IOException, InterruptedException {
         Set<String> classes = new LinkedHashSet<>();
-        for (Path file : files()) {
-            if (file.toString().endsWith(".list")) {
+        try (DirectoryStream<Path> lists = Files.newDirectoryStream(HOME, "*.list")) {
+            for (Path list : lists) {
                 // Newer Javas number the classes of each list.
-                Files.readAllLines(file).forEach(line -> classes.add(line.replaceFirst(" id: [0-9]+$", "")));
+                Files.readAllLines(list).forEach(line -> classes.add(line.replaceFirst(" id: [0-9]+$", "")));
             }
         }
         classes.removeIf(LEFT_OUT.asPredicate());
-        Path list = Files.write(HOME.resolve("classes"), classes);
-        Path made = HOME.resolve("made");
-        Programs.Ran dump = run(
+        return succeeds(
                 JARS,
                 "-Xshare:dump",
-                "-XX:SharedClassListFile=" + list,
-                "-XX:SharedArchiveFile=" + made,
+                "-XX:SharedClassListFile=" + Files.write(HOME.resolve("classes"), classes),
+                "-XX:SharedArchiveFile=" + archive,
                 "-XX:ErrorFile=" + HOME.resolve("crash"),
                 "-XX:-CreateCoredumpOnCrash");
-        if (dump.status() == 0) {
-            Files.move(made, ARCHIVE, StandardCopyOption.ATOMIC_MOVE);
-        } else {
-            System.err.println("This Java makes no class archive, so the tests take longer: see " + HOME);
-            Files.createFile(ARCHIVE);
-        }
     }
 
-    private static List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(HOME)) {
-            return files.toList();
-        }
+    /** Java can write an archive with which the program fails. */
+    private static boolean works(Path archive) throws IOException, InterruptedException {
+        return succeeds(
+                jarsFirst(), "-Xshare:on", "-XX:SharedArchiveFile=" + archive, "io.quorate.cli.Main", "key", "--help");
     }
 
-    private static Programs.Ran run(List<Path> classPath, String... more) throws IOException, InterruptedException {
+    private static boolean succeeds(List<Path> classPath, String... more) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(PROGRAM));
         command.addAll(shortRun(classPath));
         command.addAll(List.of(more));
-        return Programs.run(HOME, "", command);
+        return Programs.run(HOME, "", command, TIMEOUT_MINUTES).status() == 0;
     }
 }

@@ -102,7 +102,7 @@ final class ChildJava {
     }
 
     private static void makeArchive() throws IOException, InterruptedException {
-        try (Stream<Path> outdated = Files.walk(HOME)) {
+        try (Stream<Path> outdated = Files.walk(Files.createDirectories(HOME))) {
             for (Path file : outdated.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

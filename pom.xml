@@ -43,7 +43,6 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <kryo.version>5.7.1</kryo.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jmdns.version>3.6.5</jmdns.version>
     <jctools.version>4.0.7</jctools.version>
@@ -214,12 +213,6 @@
         <version>${accp.version}</version>
         <classifier>linux-aarch_64</classifier>
         <scope>runtime</scope>
-      </dependency>
-      <dependency>
-        <!-- Stores a replica's objects for the flight recorder, so that the core needs no code for that. -->
-        <groupId>com.esotericsoftware</groupId>
-        <artifactId>kryo</artifactId>
-        <version>${kryo.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>

@@ -2,9 +2,6 @@ package io.quorate.cli;
 
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.recorder.Replay;
-import io.quorate.node.recorder.ReplayException;
-import io.quorate.protocol.port.StorageException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.report.Trace;
 import io.quorate.simulator.scenario.Scenario;
@@ -12,7 +9,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -21,15 +17,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate replay}: repeats a recorded simulation or a node's recording, and reports the first difference. */
+/** {@code quorate replay}: repeats a recorded simulation, and reports the first difference. */
 @Command(
         name = "replay",
-        header = "Run a recorded simulation again, or what a node recorded, and compare.",
+        header = "Run a recorded simulation again, and compare.",
         description = {
             "",
-            "FILE is a trace that quorate simulate wrote, or the directory that a node recorded to (--record), or one"
-                    + " segment of it. A node's replica is fed each recorded step again, on a copy of the database as it"
-                    + " was; keys are not needed. A replay is exact with the build that recorded.",
+            "FILE is a trace that quorate simulate wrote. A replay is exact with the build that wrote the trace.",
             "",
             "Exit status 1 if it goes another way than recorded.",
             ""
@@ -39,18 +33,17 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  quorate simulate --nodes 4 --faulty 1 --trace run.trace",
-            "  quorate replay run.trace --stop-at 120",
-            "  quorate replay /var/lib/quorate/recording"
+            "  quorate replay run.trace --stop-at 120"
         })
 final class ReplayCommand implements Callable<Integer> {
     private static final int MAX_LINE = 1 << 20;
 
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "A trace, or a recording.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "A trace of quorate simulate.")
     private Path file = Path.of(".");
 
-    @Option(names = "--stop-at", paramLabel = "N", description = "Print the events or steps up to the Nth, and stop.")
+    @Option(names = "--stop-at", paramLabel = "N", description = "Print the events up to the Nth, and stop.")
     private Optional<Long> stopAt = Optional.empty();
 
     ReplayCommand(Terminal terminal) {
@@ -62,58 +55,15 @@ final class ReplayCommand implements Callable<Integer> {
         stopAt.filter(last -> last < 1).ifPresent(last -> {
             throw OperatorException.usage("replay: --stop-at " + last + ": give a number from 1 on");
         });
-        try {
-            List<Path> segments = Replay.segments(file);
-            if (!segments.isEmpty()) {
-                return replay(segments);
-            }
-        } catch (IOException e) {
-            throw unreadable(e);
-        } catch (ReplayException | StorageException e) {
-            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
-        }
         try (BufferedReader recorded = Files.newBufferedReader(file)) {
             String head = line(recorded).orElse("");
             if (!head.startsWith(TraceFile.HEAD)) {
-                throw OperatorException.failure(
-                        file + " is neither a trace of quorate simulate nor a recording of a node");
+                throw OperatorException.failure(file + " is not a trace of quorate simulate");
             }
             return replay(scenario(head.substring(TraceFile.HEAD.length())), recorded);
         } catch (IOException e) {
             throw unreadable(e);
         }
-    }
-
-    private int replay(List<Path> segments) throws IOException {
-        long steps = 0;
-        for (Path segment : segments) {
-            // Steps are numbered across all segments.
-            long before = steps;
-            Replay.Result result = Replay.run(segment, (number, text) -> {
-                if (stopAt.isPresent()) {
-                    terminal.print(before + number + "  " + text);
-                }
-                return stopAt.filter(last -> before + number >= last).isEmpty();
-            });
-            steps += result.steps();
-            if (result.difference().isPresent()) {
-                terminal.print(segment + ": step " + (result.steps() + 1) + " differs:");
-                terminal.print("  " + result.difference().get());
-                return 1;
-            }
-            long sum = steps;
-            boolean stopped = stopAt.filter(last -> sum >= last).isPresent();
-            terminal.print(segment
-                    + (stopped
-                            ? ": the same up to step " + result.steps() + ", at "
-                            : ": the same run, " + result.steps() + " steps; it ends at ")
-                    + result.end()
-                    + (result.cut() ? "; the next step was cut off" : ""));
-            if (stopped) {
-                return 0;
-            }
-        }
-        return 0;
     }
 
     /** Reads a line of limited length. BufferedReader.readLine has no limit. */

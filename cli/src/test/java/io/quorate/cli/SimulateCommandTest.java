@@ -433,7 +433,7 @@ class SimulateCommandTest {
     void aFileThatIsNoTraceIsRefused() throws IOException {
         Path file = Files.writeString(directory.resolve("x"), "hello\n");
         CommandResult commandResult = run("replay", file.toString());
-        assertThat(commandResult.err()).contains("is neither a trace of quorate simulate nor a recording of a node");
+        assertThat(commandResult.err()).contains("is not a trace of quorate simulate");
         assertThat(commandResult.status()).isEqualTo(1);
     }
 }

@@ -20,7 +20,6 @@ import io.quorate.node.p2p.identity.NodeKey;
 import io.quorate.node.runtime.core.CertifiedSubjects;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
-import io.quorate.node.runtime.core.ReplicaSteps;
 import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
@@ -223,7 +222,7 @@ public final class ByzantineNode implements Network {
                         new Observer() {}),
                 verifier);
         ReplicaThread thread = new ReplicaThread(
-                ReplicaSteps.of(replica),
+                replica,
                 published,
                 inbox,
                 timers,

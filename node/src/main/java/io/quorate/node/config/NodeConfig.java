@@ -11,7 +11,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,18 +52,11 @@ public record NodeConfig(
      *
      * @param basePath created if missing
      * @param temporary whether the directory is deleted when the node stops
-     * @param recorder the flight recorder's settings; empty if nothing is recorded
      * @param kept number of the newest blocks that are kept, at least {@link #LEAST_KEPT}; empty if all are
      * @param snapshotInterval number of heights between two snapshots
      * @param sync how a store without blocks is filled
      */
-    public record Storage(
-            Path basePath,
-            boolean temporary,
-            Optional<Recorder> recorder,
-            Optional<Integer> kept,
-            int snapshotInterval,
-            Sync sync) {
+    public record Storage(Path basePath, boolean temporary, Optional<Integer> kept, int snapshotInterval, Sync sync) {
         /** Peers that catch up, receipts and subscriptions need recent blocks. */
         public static final int LEAST_KEPT = 1_000;
     }
@@ -75,30 +67,6 @@ public record NodeConfig(
         BLOCKS,
         /** It fetches a snapshot from peers, and executes the blocks after it. */
         SNAPSHOT
-    }
-
-    /**
-     * Settings of the flight recorder.
-     *
-     * @param directory on the same file system as the base path
-     * @param segmentBytes size of the recorded steps after which a new segment begins
-     * @param leastAge minimum age of a segment before the next begins, because each beginning pauses the replica
-     * @param segments number of segments to keep; the oldest is deleted
-     */
-    public record Recorder(Path directory, long segmentBytes, Duration leastAge, int segments) {
-        private static final long SEGMENT_BYTES = 64L << 20;
-        private static final Duration LEAST_AGE = Duration.ofMinutes(1);
-        private static final int SEGMENTS = 4;
-
-        public Recorder {
-            if (segmentBytes < 1 || segments < 1) {
-                throw new IllegalArgumentException("the recorder needs at least one segment of at least one byte");
-            }
-        }
-
-        private static Recorder in(Path directory) {
-            return new Recorder(directory.toAbsolutePath(), SEGMENT_BYTES, LEAST_AGE, SEGMENTS);
-        }
     }
 
     /**
@@ -317,7 +285,6 @@ public record NodeConfig(
 
     private static Storage storage(
             Settings settings, Genesis genesis, Identity identity, Map<String, String> environment) {
-        Optional<Recorder> recorder = settings.find(Setting.RECORD).map(Recorder::in);
         Optional<Integer> kept = settings.get(Setting.PRUNING);
         int interval = settings.get(Setting.SNAPSHOT_INTERVAL);
         Sync sync = settings.get(Setting.SYNC);
@@ -327,14 +294,14 @@ public record NodeConfig(
             // directory.
             String name =
                     "quorate-" + ProcessHandle.current().pid() + "-" + Long.toHexString(new SecureRandom().nextLong());
-            return new Storage(directory.resolve(name), true, recorder, kept, interval, sync);
+            return new Storage(directory.resolve(name), true, kept, interval, sync);
         }
 
         Path basePath = settings.find(Setting.BASE_PATH)
                 .orElseGet(() -> standardPath(genesis, environment)
                         .resolve(identity.development().map(DevelopmentKeys::id).orElse("")))
                 .toAbsolutePath();
-        return new Storage(basePath, false, recorder, kept, interval, sync);
+        return new Storage(basePath, false, kept, interval, sync);
     }
 
     private static Path standardPath(Genesis genesis, Map<String, String> environment) {

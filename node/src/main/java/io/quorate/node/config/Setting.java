@@ -88,11 +88,6 @@ public record Setting<T>(
             "N",
             SettingTypes.COUNT,
             "Stop cleanly once the block of this height is final and a quorum has it; vote for none above it.");
-    static final Setting<Path> RECORD = of(
-            "record",
-            "DIR",
-            SettingTypes.PATH,
-            "Record what consensus is fed, for quorate replay: the last 256 MiB. On the base path's file system.");
     static final Setting<Boolean> DOPPELGANGER_CHECK = of(
             "doppelganger-check",
             "",

@@ -40,15 +40,12 @@ import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
-import io.quorate.node.recorder.FlightRecorder;
-import io.quorate.node.recorder.RecordedReplica;
 import io.quorate.node.runtime.clients.BacklogLimit;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.clients.TransactionIntake;
 import io.quorate.node.runtime.core.CertifiedSubjects;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
-import io.quorate.node.runtime.core.ReplicaSteps;
 import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.runtime.core.TimerQueue;
@@ -271,11 +268,7 @@ final class Wiring {
                 keys.validator(),
                 Optional.of(keys.account().signer()),
                 observer);
-        ReplicaSteps replica = config.storage()
-                .recorder()
-                .map(settings -> resources.add(FlightRecorder.open(settings, base.root(), genesis, store)))
-                .<ReplicaSteps>map(recorder -> new RecordedReplica(recorder, replicaConfig, replicaPorts, verifier))
-                .orElseGet(() -> ReplicaSteps.of(new Replica(replicaConfig, replicaPorts, verifier)));
+        Replica replica = new Replica(replicaConfig, replicaPorts, verifier);
         ReplicaThread replicaThread = new ReplicaThread(
                 replica, published, inbox, timers, System::currentTimeMillis, this::onNextEpoch, this::fail);
         resources.add(replicaThread::stop);

@@ -56,8 +56,8 @@ class ScheduledMaintenanceTest {
     @Test
     void theNodeKeepsTheNewestBlocksAndMakesSnapshots() throws Exception {
         AtomicReference<Height> durable = new AtomicReference<>(Height.ZERO);
-        NodeConfig.Storage settings = new NodeConfig.Storage(
-                directory, false, Optional.empty(), Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS);
+        NodeConfig.Storage settings =
+                new NodeConfig.Storage(directory, false, Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS);
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
@@ -94,8 +94,8 @@ class ScheduledMaintenanceTest {
             }
             return new Height(BLOCKS);
         };
-        NodeConfig.Storage settings = new NodeConfig.Storage(
-                directory, false, Optional.empty(), Optional.of(KEPT), 2 * BLOCKS, NodeConfig.Sync.BLOCKS);
+        NodeConfig.Storage settings =
+                new NodeConfig.Storage(directory, false, Optional.of(KEPT), 2 * BLOCKS, NodeConfig.Sync.BLOCKS);
         try (LogCapture log = new LogCapture("quorate.storage");
                 BasePath base = BasePath.open(directory);
                 RocksBlockStore store =

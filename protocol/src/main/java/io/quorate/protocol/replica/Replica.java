@@ -54,8 +54,6 @@ import java.util.function.Supplier;
  *
  * <p>One thread owns it. At the end of a step, its changes are persisted with one sync, and only then its messages are
  * sent. An exception in a step is fatal: the replica must not be used any more.
- *
- * <p>Between steps a replica holds only data and its ports, and no lambda. So the flight recorder can store it.
  */
 public final class Replica implements Ingress.Knowledge {
     private static final Duration TICK = Duration.ofMillis(250);

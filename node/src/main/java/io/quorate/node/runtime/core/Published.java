@@ -1,6 +1,7 @@
 package io.quorate.node.runtime.core;
 
 import io.quorate.protocol.ingress.EpochSets;
+import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,13 @@ public final class Published {
     private volatile @Nullable EpochSets sets;
 
     /** Publishes the state of the replica; only its own thread calls this, or the one that creates it. */
-    void update(ReplicaSteps replica) {
+    void update(Replica replica) {
         sets = replica.epochSets();
         snapshot = replica.snapshot();
     }
 
     /** Publishes only the validator sets, which verification needs at once. Returns whether they have changed. */
-    boolean updateSets(ReplicaSteps replica) {
+    boolean updateSets(Replica replica) {
         EpochSets current = replica.epochSets();
         boolean changed = current != sets;
         sets = current;

@@ -2,6 +2,7 @@ package io.quorate.node.runtime.core;
 
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.BlockTime;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -24,7 +25,7 @@ public final class ReplicaThread {
     private static final long PUBLISH_NANOS = 20_000_000;
     private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
 
-    private final ReplicaSteps replica;
+    private final Replica replica;
     private final Published published;
     private final Inbox inbox;
     private final TimerQueue timers;
@@ -37,7 +38,7 @@ public final class ReplicaThread {
     private boolean unpublished;
 
     public ReplicaThread(
-            ReplicaSteps replica,
+            Replica replica,
             Published published,
             Inbox inbox,
             TimerQueue timers,

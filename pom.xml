@@ -15,13 +15,15 @@
     <module>node</module>
     <module>cli</module>
     <module>benchmarks</module>
+    <module>e2e</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Long searches have this tag, and process tests of what the simulator shows too. The profile long runs them. -->
-    <excludedGroups>long</excludedGroups>
+    <!-- The default tier of tests. The profiles full and exhaustive are the others: develop.md, Tests. -->
+    <excludedGroups>full,exhaustive</excludedGroups>
+    <e2e.tests>FirstStepsTest</e2e.tests>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>
@@ -134,6 +136,18 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -334,11 +348,6 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
@@ -410,6 +419,20 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- Without Error Prone, which takes most of the compiler's time. Byte Buddy's classes fail the lint classfile. -->
+              <compilerArgs combine.self="override">
+                <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+                <arg>-Werror</arg>
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+              <proc>none</proc>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
@@ -466,10 +489,19 @@
   </build>
   <profiles>
     <profile>
-      <!-- develop.md, Tests: also what takes long. -->
-      <id>long</id>
+      <!-- What continuous integration runs: every test class. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups>exhaustive</excludedGroups>
+        <e2e.tests>*Test</e2e.tests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Before a release: also complete sweeps and searches, where the other tiers take samples. -->
+      <id>exhaustive</id>
       <properties>
         <excludedGroups/>
+        <e2e.tests>*Test</e2e.tests>
       </properties>
       <build>
         <pluginManagement>
@@ -480,18 +512,15 @@
               <configuration>
                 <systemPropertyVariables>
                   <blocks>1000000</blocks>
-                  <corpus>all</corpus>
                   <decisions>100</decisions>
                   <explore.plays>3000</explore.plays>
                   <explore.states>20000</explore.states>
+                  <fuzz.seeds>5000</fuzz.seeds>
                   <kills>20</kills>
                   <kills.pause>50</kills.pause>
-                  <liars>all</liars>
-                  <lost-quorum>true</lost-quorum>
-                  <membership>true</membership>
-                  <namespaces>true</namespaces>
-                  <recovery>true</recovery>
-                  <schemes>all</schemes>
+                  <lost.all>true</lost.all>
+                  <sweep.stride>1</sweep.stride>
+                  <twins.all>true</twins.all>
                 </systemPropertyVariables>
               </configuration>
             </plugin>

@@ -77,14 +77,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These tests wait for whole nodes: for epochs, deadlines and restarts. -->
-          <forkCount>3</forkCount>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- The jar's time is its build's: scripts/quorate compares it with the sources'. -->
@@ -98,6 +90,18 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- For the module e2e, which has its own class path. -->
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -188,26 +192,6 @@
                 </data>
               </dataSet>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- What is packaged is tested as it is installed: *IT, after the jar is made. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <class-archive>false</class-archive>
-          </systemPropertyVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <id>distribution</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>

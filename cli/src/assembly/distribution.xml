@@ -4,6 +4,8 @@
   <id>distribution</id>
   <formats>
     <format>tar.gz</format>
+    <!-- The module e2e runs this one. -->
+    <format>dir</format>
   </formats>
   <baseDirectory>quorate-${project.version}</baseDirectory>
   <fileSets>

@@ -16,7 +16,7 @@ import org.w3c.dom.Element;
  */
 class ExampleTest {
     /** The example program of docs/client.md. A test of the node module runs it against a network. */
-    private static final Path PROGRAM = Path.of("..", "cli/src/test/java/io/quorate/cli/e2e/VoteAndVerify.java");
+    private static final Path PROGRAM = Path.of("..", "e2e/src/test/java/io/quorate/e2e/VoteAndVerify.java");
 
     private static final Path DOCUMENTED = Path.of("src/main/java/io/quorate/client/QuorateClient.java");
 

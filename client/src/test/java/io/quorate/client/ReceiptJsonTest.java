@@ -127,7 +127,7 @@ class ReceiptJsonTest {
 
     /** Covers the remaining parts of receipts: transaction results and failures, several steps, and a checkpoint. */
     @Test
-    @Tag("long")
+    @Tag("full")
     void everyFlippedBitOfOtherReceiptsIsRefused() {
         // Sets of one validator keep the receipts short.
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
@@ -152,7 +152,7 @@ class ReceiptJsonTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void everyFlippedBitOfAProofOfAbsenceIsRefused() {
         assertEveryFlipIsRefused(ReceiptJson.write(unexecuted), ReceiptJsonTest::verify);
         byte[] bytes = StoredForms.encode(unexecuted);

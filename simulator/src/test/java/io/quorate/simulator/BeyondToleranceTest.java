@@ -41,7 +41,7 @@ class BeyondToleranceTest {
 
     // Accountable safety: consensus.md, Evidence.
     @Test
-    @Tag("long")
+    @Tag("full")
     void forensicsNamesTheTwinsThatForkedPartitionedNodes() {
         int forks = 0;
         List<Evidence> collusions = new ArrayList<>();

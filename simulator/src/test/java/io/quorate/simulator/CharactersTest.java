@@ -40,7 +40,7 @@ class CharactersTest {
 
     @ParameterizedTest
     @EnumSource(CharacterKind.class)
-    @Tag("long")
+    @Tag("full")
     void twoByzantineOfSevenAreTolerated(CharacterKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();
     }

@@ -101,7 +101,7 @@ class CorpusTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void everyInvariantHoldsForLargerScenarios() {
         List<String> failures = new ArrayList<>();
         LongStream.range(0, RANGE).filter(Corpus::isChosen).forEach(seed -> run(seed, VIEWS, failures));

@@ -39,7 +39,7 @@ class FastClockTest {
 
     /** consensus.md, Nullify: the blocks of a fast clock have to wait, and nobody waits for them again and again. */
     @Test
-    @Tag("long")
+    @Tag("full")
     void aFastClockCostsNoMoreThanASilentLeader() {
         long silent = blocksWith(new Fault.Crash(100, 3, 0, false, MILLIS));
         long fast = blocksWith(new Fault.ClockJump(100, 3, 5_000));

@@ -29,7 +29,7 @@ class MixTest {
             List.of(CharacterKind.OVER_LIMIT, CharacterKind.BAD_TRANSACTION, CharacterKind.FORGE_EVIDENCE);
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void theSameSeedGivesTheSameEvents() {
         for (long seed = 1; seed < 5; seed++) {
             Scenario scenario = RandomMix.of(seed, 30);

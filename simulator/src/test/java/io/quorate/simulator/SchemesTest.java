@@ -1,7 +1,6 @@
 package io.quorate.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.evidence.Forensics;
@@ -17,14 +16,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real signatures of each scheme. Each build tests one character, and {@code -Dschemes=all} all. */
+/** Real signatures of each scheme. */
 class SchemesTest {
-    private static final String ALL = "all";
-
     static Stream<String> schemes() {
         return SignatureSchemes.IDS.stream();
     }
@@ -47,9 +45,8 @@ class SchemesTest {
 
     @ParameterizedTest
     @MethodSource("schemes")
+    @Tag("full")
     void forensicsNamesTheTwinsOfAFork(String scheme) {
-        assumeTrue(scheme.equals("ml-dsa-65") || ALL.equals(System.getProperty("schemes")), "run with -Dschemes=all");
-
         // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
         Stream<Scenario> likely =
                 TooManyLiars.forks().filter(scenario -> fork(scenario).isPresent());
@@ -78,8 +75,8 @@ class SchemesTest {
 
     @ParameterizedTest
     @MethodSource("schemesAndCharacters")
+    @Tag("full")
     void eachCharacterIsTolerated(String scheme, CharacterKind kind) {
-        assumeTrue(ALL.equals(System.getProperty("schemes")), "run with -Dschemes=all");
         assertThat(run(scheme, kind).violation()).isEmpty();
     }
 }

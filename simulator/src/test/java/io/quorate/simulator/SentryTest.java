@@ -87,14 +87,14 @@ class SentryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, 12, 20})
-    @Tag("long")
+    @Tag("full")
     void aValidatorBehindASentryLeadsItsShare(int nodes) {
         Counter counter = run(nodes, List.of(new Fault.Behind(0, 3_600_000, HIDDEN, 1)));
         assertThat(counter.hidden.size()).isGreaterThanOrEqualTo((int) (0.8 * VIEWS / nodes));
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void inAFullMeshNobodyForwardsVotes() {
         assertThat(run(20, List.of()).forwarded).isZero();
     }

@@ -40,7 +40,7 @@ class TamperedKeyFileTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void anyFlippedBitOfAPlainFileIsRefusedOrHarmless() throws IOException {
         keystore.store("key", KEY, Optional.empty());
         assertEveryFlipIsRefusedOrHarmless(Optional.empty());

@@ -130,7 +130,7 @@ class SnapshotSyncTest {
         }
     }
 
-    /** The profile long sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final. */
+    /** The profile exhaustive sets {@code -Dblocks=1000000}. Without the new validator's vote no block becomes final. */
     @Test
     void aValidatorFarBehindVotesWithoutFetchingTheOldBlocks() throws Exception {
         int blocks = Integer.getInteger("blocks", 2_000);

@@ -127,7 +127,7 @@ class HaltTest {
 
     /** Blocks above the halt height may be of the next version, which this version must not execute. */
     @Test
-    @Tag("long")
+    @Tag("full")
     void aNodeThatIsBehindTakesNoBlocksAboveTheHaltHeight() {
         for (long seed = 1; seed <= 20; seed++) {
             // With message loss, some blocks get no certificate of their own.

@@ -7,7 +7,7 @@
  * </pre>
  *
  * <p>Nothing waits for the replica's thread, and that thread waits for no other. May depend on {@code protocol}, and on
- * and {@code memory} of {@code node}.
+ * {@code memory} of {@code node}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.runtime.core;

@@ -92,7 +92,7 @@ class MulticastDnsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("full")
     void aFloodOfNamesEndsOnlyTheChildAndAnotherTakesItsPlace() throws IOException {
         ChainId chain = chain(4);
         try (TestPeer alice = start(1, chain);

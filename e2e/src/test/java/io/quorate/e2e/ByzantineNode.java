@@ -1,0 +1,331 @@
+package io.quorate.e2e;
+
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
+import io.quorate.node.config.Chains;
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.p2p.FailedConnection;
+import io.quorate.node.p2p.NetworkConfig;
+import io.quorate.node.p2p.PeerInfo;
+import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.node.p2p.connection.MessageCodec;
+import io.quorate.node.p2p.identity.Identity;
+import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.runtime.core.CertifiedSubjects;
+import io.quorate.node.runtime.core.Inbox;
+import io.quorate.node.runtime.core.Published;
+import io.quorate.node.runtime.core.ReplicaThread;
+import io.quorate.node.runtime.core.TimerQueue;
+import io.quorate.node.runtime.core.VerifierPool;
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.protocol.memory.MemoryDisk;
+import io.quorate.protocol.memory.MemorySigningJournal;
+import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.replica.ReplicaConfig;
+import io.quorate.protocol.replica.ReplicaPorts;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.simulator.byzantine.Adversaries;
+import io.quorate.simulator.byzantine.Adversary;
+import io.quorate.simulator.byzantine.ByzantineBehavior;
+import io.quorate.simulator.byzantine.Liar;
+import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.time.SeededRandom;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A program for tests: a Byzantine validator in a real network. It runs an honest replica with a real key and
+ * transport, and distorts its messages with a behaviour from the simulator. It ends when its standard input ends.
+ *
+ * <p>Arguments: behaviours (the simulator's, {@code flood}, {@code push} or {@code repeat}; {@code a+b} combines them),
+ * development name, chain, port, directory, bootnodes.
+ */
+public final class ByzantineNode implements Network {
+    private static final int JOURNAL_IS_FULL_AT = 1_000;
+    private static final long TICK_MILLIS = 100;
+    private static final PeerId NOBODY = new PeerId("nobody");
+
+    private final ValidatorSet set;
+    private final ByzantineBehavior byzantineBehavior;
+    private final Inbox inbox = new Inbox();
+    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
+    private final Published published = new Published();
+    private final PeerNetwork network;
+
+    private Adversary character(String label) {
+        return switch (label) {
+            case "flood" -> new Flooder();
+            case "push" -> new Pusher();
+            case "repeat" -> new Repeater();
+            case "twins" -> throw new IllegalArgumentException("twins are two machines: start this program twice");
+            default ->
+                Adversaries.of(CharacterKind.ofLabel(label)
+                        .orElseThrow(() -> new IllegalArgumentException("no character is called " + label)));
+        };
+    }
+
+    /** Sends valid requests, but 50,000 a second to each peer. */
+    private final class Flooder implements Adversary {
+        private static final int PER_TICK = 5_000;
+
+        @Override
+        public void onTick(Liar self) {
+            sendToAll(new Message.VoteRequest(Round.of(1, 1)), PER_TICK);
+        }
+    }
+
+    /** Sends unrequested blocks. */
+    private final class Pusher implements Adversary {
+        private Optional<Block> newest = Optional.empty();
+
+        @Override
+        public void onReceive(Liar self, Message message) {
+            if (message instanceof Message.ProposalMessage proposalMessage) {
+                newest = Optional.of(proposalMessage.proposal().block());
+            }
+        }
+
+        @Override
+        public void onTick(Liar self) {
+            newest.ifPresent(block -> sendToAll(new Message.BlockResponse(block, Optional.empty()), 1));
+        }
+    }
+
+    /** Repeats the first votes and certificates that it received for ever, 640 a second to each peer. */
+    private final class Repeater implements Adversary {
+        private static final int MAX_KEPT = 64;
+
+        private final List<Message> kept = new ArrayList<>();
+
+        @Override
+        public void onReceive(Liar self, Message message) {
+            boolean signed = message instanceof Message.VoteMessage || message instanceof Message.CertificateMessage;
+            if (signed && kept.size() < MAX_KEPT) {
+                kept.add(message);
+            }
+        }
+
+        @Override
+        public void onTick(Liar self) {
+            kept.forEach(message -> sendToAll(message, 1));
+        }
+    }
+
+    private ByzantineNode(String characters, Genesis genesis, Signer signer, Signer account, PeerNetwork network) {
+        this.set = genesis.validators();
+        this.network = network;
+        int self = set.indexOf(signer.publicKey()).orElseThrow().number();
+        Liar liar = new Liar(
+                self,
+                genesis.chain(),
+                set,
+                epoch -> published.sets().get(epoch),
+                signer,
+                account,
+                SeededRandom.of(1, "liar"),
+                this::sendLater);
+        this.byzantineBehavior = new ByzantineBehavior(
+                liar,
+                Stream.of(characters.split("\\+", -1)).map(this::character).toList());
+    }
+
+    /** Runs the node until standard input ends. */
+    public static void main(String[] arguments) throws Exception {
+        DevelopmentKeys keys = DevelopmentKeys.byName(arguments[1]).orElseThrow();
+        Genesis genesis = Chains.load(arguments[2]);
+        Signer signer = keys.validator(Chains.votes(genesis)).signer();
+        PeerNetwork network = network(genesis, keys, signer, arguments);
+        new ByzantineNode(arguments[0], genesis, signer, keys.account().signer(), network).run(genesis, signer);
+        while (System.in.read() >= 0) {
+            // the parent process sends nothing, and closes the stream to stop this program
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static PeerNetwork network(Genesis genesis, DevelopmentKeys keys, Signer signer, String[] arguments)
+            throws IOException {
+        SignatureScheme scheme = Chains.votes(genesis);
+        Path directory = Files.createDirectories(Path.of(arguments[4]));
+        return new PeerNetwork(
+                new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, Optional.of(signer)),
+                NetworkConfig.listeningOn(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[3])))
+                        .withBootnodes(List.of(Multiaddr.parse(arguments[5])))
+                        .withNames(keys.id(), "byzantine")
+                        .withDirectory(directory.resolve("net")),
+                MessageCodec.within(Limits.of(genesis, scheme)),
+                new ByteBudget(24L << 20));
+    }
+
+    private void run(Genesis genesis, Signer signer) throws IOException {
+        SignatureScheme votes = Chains.votes(genesis);
+        SignatureScheme transactions = SignatureSchemes.ed25519();
+        Verifier verifier = Verifier.of(genesis, votes, transactions);
+        MemoryDisk disk = new MemoryDisk();
+        MemoryBlockStore store = new MemoryBlockStore(disk);
+        TimerQueue timers = new TimerQueue(System::nanoTime);
+        CertifiedSubjects certified = new CertifiedSubjects(published::sets);
+        VerifierPool verifierPool = new VerifierPool(
+                new Ingress(verifier, key -> false, certified),
+                inbox,
+                certified,
+                peer -> Optional.empty(),
+                transaction -> false,
+                () -> true,
+                () -> 1,
+                1,
+                new UnverifiedMemory(1 << 20),
+                System::nanoTime);
+        Replica replica = new Replica(
+                new ReplicaConfig(genesis, new MempoolConfig(1_000, 1 << 20, 1_000)),
+                new ReplicaPorts(
+                        this,
+                        timers,
+                        store,
+                        new MemorySigningJournal(disk, JOURNAL_IS_FULL_AT),
+                        Ledger.of(genesis, votes, transactions),
+                        VotingKeys.of(signer),
+                        Optional.empty(),
+                        new Observer() {}),
+                verifier);
+        ReplicaThread thread = new ReplicaThread(
+                replica,
+                published,
+                inbox,
+                timers,
+                System::currentTimeMillis,
+                verifierPool::onEpoch,
+                Throwable::printStackTrace);
+        network.start(new Listener(verifierPool));
+        thread.start();
+        var unused = later.scheduleWithFixedDelay(
+                () -> runOnReplicaThread(byzantineBehavior::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs an action on the replica's thread, when that takes an input without effect. */
+    private void runOnReplicaThread(Runnable action) {
+        inbox.offer(NOBODY, Inbox.Lane.CONSENSUS, new Input.Disconnected(NOBODY), true, action);
+    }
+
+    private final class Listener implements PeerNetwork.Listener {
+        private final VerifierPool verifierPool;
+
+        Listener(VerifierPool verifierPool) {
+            this.verifierPool = verifierPool;
+        }
+
+        @Override
+        public void connected(PeerId peer, PeerInfo info) {
+            System.out.println("connected to " + info.name());
+            inbox.offer(new Input.Connected(peer, info.validator()));
+        }
+
+        @Override
+        public void disconnected(PeerId peer, PeerInfo info) {
+            inbox.offer(new Input.Disconnected(peer));
+            verifierPool.forget(peer);
+        }
+
+        @Override
+        public void received(PeerId peer, Message message, int bytes) {
+            runOnReplicaThread(() -> byzantineBehavior.received(message));
+            verifierPool.receive(peer, message);
+        }
+
+        @Override
+        public void refused(FailedConnection connection) {
+            System.out.println("refused by " + connection.address() + ": " + connection.reason());
+        }
+
+        @Override
+        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
+            System.out.println("bans " + peer + ": " + reason);
+        }
+    }
+
+    // ---- outgoing messages; on the replica's thread
+
+    @Override
+    public void send(PeerId peer, Message message) {
+        byzantineBehavior.said(message);
+        network.peer(peer).ifPresent(info -> distort(info, message));
+    }
+
+    @Override
+    public void broadcast(Message message) {
+        byzantineBehavior.said(message);
+        network.peers().forEach(info -> distort(info, message));
+    }
+
+    private void distort(PeerInfo to, Message message) {
+        Optional<Integer> index = index(to);
+        Consumer<Message> out = sent -> network.send(to.id(), sent);
+        if (index.isPresent()) {
+            byzantineBehavior.distort(index.get(), message, out);
+        } else {
+            out.accept(message);
+        }
+    }
+
+    private void sendToAll(Message message, int times) {
+        network.peers().forEach(peer -> {
+            for (int i = 0; i < times; i++) {
+                network.send(peer.id(), message);
+            }
+        });
+    }
+
+    private Optional<Integer> index(PeerInfo peer) {
+        Optional<PublicKey> key = peer.validator();
+        return key.flatMap(set::indexOf).map(ValidatorIndex::number);
+    }
+
+    private void sendLater(int to, Message message, long afterMicros) {
+        Runnable send = () -> network.peers().stream()
+                .filter(peer -> index(peer).equals(Optional.of(to)))
+                .forEach(peer -> network.send(peer.id(), message));
+        if (afterMicros == 0) {
+            send.run();
+        } else {
+            var unused = later.schedule(send, afterMicros, TimeUnit.MICROSECONDS);
+        }
+    }
+
+    @Override
+    public void penalize(PeerId peer, PeerFault peerFault, String reason) {
+        // a Byzantine node penalizes no peer
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.config.Chains;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** operations.md, Installing. Unpacks the package, since installing it needs root. */
+class DebianPackageTest {
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void unpack() throws Exception {
+        Path dpkg = Programs.require("dpkg-deb", "apt-get install dpkg");
+        try (Stream<Path> packaged = Files.list(Path.of("..", "cli", "target"))) {
+            List<Path> packages =
+                    packaged.filter(path -> path.toString().endsWith(".deb")).toList();
+            assertThat(packages).hasSize(1);
+            Programs.Ran ran = Programs.run(
+                    root,
+                    "",
+                    List.of(
+                            dpkg.toString(),
+                            "--extract",
+                            packages.get(0).toAbsolutePath().toString(),
+                            root.toString()));
+            assertThat(ran.status()).as(ran.toString()).isZero();
+        }
+    }
+
+    @Test
+    void theServicesSettingsAreValid() throws Exception {
+        Path config = root.resolve("etc/quorate");
+        Files.write(config.resolve("genesis.json"), Chains.bytes("dev"));
+        String unit = Files.readString(root.resolve("lib/systemd/system/quorate.service"));
+        assertThat(unit).contains("ExecStart=/usr/bin/quorate node --config /etc/quorate/node.toml");
+        assertThat(Files.readSymbolicLink(root.resolve("usr/bin/quorate")))
+                .isEqualTo(Path.of("/usr/share/quorate/bin/quorate"));
+
+        Programs.Ran ran = Programs.run(
+                root,
+                "",
+                List.of(
+                        root.resolve("usr/share/quorate/bin/quorate").toString(),
+                        "node",
+                        "--config",
+                        config.resolve("node.toml").toString(),
+                        "--print-config"));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        assertThat(ran.out())
+                .contains("base-path = \"/var/lib/quorate\"")
+                .contains("chain = \"" + config.resolve("genesis.json") + "\"");
+        assertThatCommandsUseTheClassArchive();
+    }
+
+    /** The first command of a node has made it, as it does when the package is installed. */
+    private void assertThatCommandsUseTheClassArchive() throws Exception {
+        String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
+        Programs.Ran ran = Programs.run(
+                root,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "QUORATE_JAVA_OPTS=-Xlog:class+load::none",
+                        quorate,
+                        "key",
+                        "inspect",
+                        "--alice"));
+
+        assertThat(ran.status()).as(ran.err()).isZero();
+        assertThat(ran.out().lines())
+                .contains(
+                        "io.quorate.cli.KeyCommand source: shared objects file",
+                        "org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
+    }
+
+    @Test
+    void theServiceIsUnprivilegedHardenedAndRestarted() throws Exception {
+        assertThat(Files.readAllLines(root.resolve("lib/systemd/system/quorate.service")))
+                .contains("User=quorate", "NoNewPrivileges=yes", "CapabilityBoundingSet=", "ProtectSystem=strict")
+                .contains("Restart=on-failure")
+                .as("output goes to the journal unless a unit says otherwise")
+                .noneMatch(line -> line.startsWith("StandardOutput") || line.startsWith("StandardError"));
+    }
+
+    @Test
+    void systemdAcceptsTheUnit() throws Exception {
+        Path systemd = Programs.require("systemd-analyze", "apt-get install systemd");
+        // The program is not installed here, so the check gets one that is there.
+        Path unit = root.resolve("lib/systemd/system/quorate.service");
+        Files.writeString(unit, Files.readString(unit).replace("/usr/bin/quorate", "/bin/true"));
+        Programs.Ran ran = Programs.run(root, "", List.of(systemd.toString(), "verify", unit.toString()));
+        assertThat(ran.err()).doesNotContain("quorate.service");
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+}

@@ -1,0 +1,137 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.CommandResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code quorate devnet} as a user runs it. */
+class DevnetTest {
+    private static final Pattern CHILD = Pattern.compile("(?m)^  (\\S+) +process (\\d+), RPC ");
+    private static final Pattern RPC = Pattern.compile(", RPC (http://\\S+), ");
+    private static final int TERMINATED = 143;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private NodeProcess start(String... more) throws IOException {
+        List<String> words = new ArrayList<>(List.of("devnet"));
+        words.addAll(List.of(more));
+        return NodeProcess.start(directory, "devnet", words);
+    }
+
+    /** Process ids of the validators, from the command's output. */
+    private static List<Long> children(NodeProcess devnet) {
+        List<Long> pids = new ArrayList<>();
+        Matcher matcher = CHILD.matcher(devnet.out());
+        while (matcher.find()) {
+            pids.add(Long.parseLong(matcher.group(2)));
+        }
+        return pids;
+    }
+
+    /** RPC address of the first validator. */
+    private static String rpc(NodeProcess devnet) {
+        Matcher matcher = RPC.matcher(devnet.out());
+        assertThat(matcher.find()).as(devnet.toString()).isTrue();
+        return matcher.group(1);
+    }
+
+    private static boolean isAlive(long pid) {
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
+    }
+
+    @Test
+    void theDemonstrationEndsOnAllThreeValidators() throws Exception {
+        try (NodeProcess devnet = start("--exit-after-demo")) {
+            assertThat(devnet.awaitEnd()).as(devnet.toString()).isZero();
+
+            assertThat(children(devnet)).hasSize(3).noneMatch(DevnetTest::isAlive);
+            assertThat(devnet.out())
+                    .containsSubsequence(
+                            "Starting 3 validators",
+                            "painter-1 votes blue",
+                            "decided: \"blue\"",
+                            "refused: ",
+                            "alice     says: blue, decided in block ",
+                            "bob       says: blue, decided in block ",
+                            "charlie   says: blue, decided in block ",
+                            "Final on all 3",
+                            "All validators have stopped.")
+                    .doesNotContain("Exception");
+            assertThat(devnet.err()).isEmpty();
+        }
+    }
+
+    /** Uses SIGTERM, because a background process may have to ignore Ctrl-C. Both are handled in the same way. */
+    @Test
+    void sigtermStopsAllValidatorsAndReportsNoneAsLost() throws Exception {
+        try (NodeProcess devnet = start(
+                "--validators", "4", "--base-path", directory.resolve("kept").toString())) {
+            Await.until("the live view", devnet::toString, () -> {
+                assertThat(devnet.isAlive()).as(devnet.toString()).isTrue();
+                return devnet.out().contains("  dave: height ");
+            });
+            List<Long> children = children(devnet);
+            assertThat(children).hasSize(4).allMatch(DevnetTest::isAlive);
+
+            CommandResult status = CommandResult.of("status", "--rpc", rpc(devnet));
+            assertThat(status.status()).as(status.toString()).isZero();
+            assertThat(status.out())
+                    .containsSubsequence(
+                            "node        alice, which signs, at ",
+                            "chain       local4, id ",
+                            " final",
+                            "consensus   epoch ",
+                            "validators  power ",
+                            "  alice ",
+                            "  dave ",
+                            "peers       3");
+
+            // A held process cannot react to SIGTERM, so the devnet waits for dave after the others have ended, and
+            // must
+            // not report them as lost.
+            long dave = children.get(3);
+            Programs.Ran held = Programs.run(directory, "", List.of("bash", "-c", "kill -STOP " + dave));
+            try {
+                assertThat(held.status()).as(held.toString()).isZero();
+
+                devnet.requestStop();
+
+                assertThat(devnet.awaitEnd()).as(devnet.toString()).isEqualTo(TERMINATED);
+                assertThat(children).noneMatch(DevnetTest::isAlive);
+            } finally {
+                ProcessHandle.of(dave).ifPresent(ProcessHandle::destroyForcibly);
+            }
+            assertThat(devnet.out())
+                    .contains("All validators have stopped; data and logs are in ")
+                    .doesNotContain("stopped with exit status", "no answer", ": stopped");
+            assertThat(devnet.err()).isEmpty();
+            assertThat(directory.resolve("kept").resolve("alice")).isDirectory();
+        }
+    }
+
+    @Test
+    void aKilledDevnetLeavesNoValidatorsBehind() throws Exception {
+        try (NodeProcess devnet = start(
+                "--validators", "2", "--base-path", directory.resolve("kept").toString())) {
+            Await.until(
+                    "two validators", devnet::toString, () -> children(devnet).size() == 2);
+            List<Long> children = children(devnet);
+
+            devnet.kill();
+
+            Await.until(
+                    "the validators to end",
+                    () -> "" + children,
+                    () -> children.stream().noneMatch(DevnetTest::isAlive));
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
+class LauncherTest {
+    private static final String PREPARING = "preparing fast starts";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @BeforeEach
+    void install() throws IOException {
+        Path bin = Files.createDirectories(home.resolve("bin"));
+        Files.copy(Path.of("..", "scripts", "quorate"), bin.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        program(bin.resolve("class-archive"), "exit 0");
+        Files.createFile(home.resolve("cli-1.jar"));
+        Path java = Files.createDirectories(home.resolve("java"));
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
+        program(Files.createDirectory(java.resolve("bin")).resolve("java"), "echo \"$@\"");
+    }
+
+    private static void program(Path file, String line) throws IOException {
+        Files.writeString(file, "#!/bin/sh\n" + line + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private Programs.Ran launch(String word) throws IOException, InterruptedException {
+        String java = "JAVA_HOME=" + home.resolve("java");
+        String quorate = home.resolve("bin").resolve("quorate").toString();
+        return Programs.run(home, "", List.of("/usr/bin/env", "-u", "QUORATE_JAVA_OPTS", java, quorate, word));
+    }
+
+    /** Preparing for fast starts runs a whole network first, which is too slow for these commands. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--help", "-h", "help", "--version", "-V", "status"})
+    void quickCommandsRunWithoutPreparingForFastStarts(String word) throws Exception {
+        Programs.Ran ran = launch(word);
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out()).contains("-Xmx256m").endsWith("io.quorate.cli.Main " + word + "\n");
+    }
+
+    /** Java would end with a long error about any of its classes. */
+    @Test
+    void aLimitThatIsTooLowForANodeIsNamed() throws Exception {
+        String quorate = home.resolve("bin").resolve("quorate").toString();
+        Programs.Ran ran = Programs.run(
+                home,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "JAVA_HOME=" + home.resolve("java"),
+                        "bash",
+                        "-c",
+                        "ulimit -n 40 && exec " + quorate + " --alice"));
+
+        assertThat(ran.out()).isEmpty();
+        assertThat(ran.err())
+                .isEqualTo(
+                        "quorate: the limit for open files is 40, and a node needs 1024: raise it with ulimit -n, or with"
+                                + " LimitNOFILE in a systemd unit\n");
+    }
+
+    @Test
+    void aNodeStartsAfterPreparingForFastStarts() throws Exception {
+        Programs.Ran first = launch("--alice");
+        Programs.Ran again = launch("node");
+
+        assertThat(first.err()).contains(PREPARING);
+        assertThat(first.out()).contains("-Xmx1g").endsWith("io.quorate.cli.Main --alice\n");
+        assertThat(again.out()).contains("-Xmx1g");
+    }
+
+    /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
+    @Test
+    void everyNodeHasTheSameOptionsAndOnlyADevnetLacksTheOptimizingCompiler() throws Exception {
+        assertThat(launch("--bob").out().replace("--bob", "node"))
+                .isEqualTo(launch("node").out());
+        assertThat(launch("devnet").out()).contains("-XX:TieredStopAtLevel=1");
+        assertThat(launch("node").out()).contains("-Xmx1g").doesNotContain("-XX:TieredStopAtLevel");
+    }
+
+    /**
+     * Creates a source tree, and a fake Maven that creates the files of a build.
+     *
+     * @param maven shell command that the fake Maven runs
+     */
+    private Path sources(String maven) throws IOException {
+        Path tree = home.resolve("tree");
+        Path source = Files.createDirectories(tree.resolve("node/src/main")).resolve("Node.java");
+        Files.createFile(source);
+        Files.createFile(tree.resolve("pom.xml"));
+        Path scripts = Files.createDirectory(tree.resolve("scripts"));
+        for (String script : List.of("quorate", "class-archive")) {
+            Files.copy(
+                    home.resolve("bin").resolve(script), scripts.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        program(home.resolve("java/bin/javac"), "exit 0");
+        program(Files.createDirectory(home.resolve("tools")).resolve("mvn"), maven);
+        return source;
+    }
+
+    private Programs.Ran launchFromSources() throws IOException, InterruptedException {
+        String path = "PATH=" + home.resolve("tools") + ":" + System.getenv("PATH");
+        String java = "JAVA_HOME=" + home.resolve("java");
+        return Programs.run(
+                home, "", List.of("/usr/bin/env", path, java, home.resolve("tree/scripts/quorate") + "", "status"));
+    }
+
+    @Test
+    void theSourcesAreBuiltIfTheJarIsMissingOrOutdated() throws Exception {
+        Path source = sources("mkdir -p cli/target/lib && touch cli/target/cli-1.jar && echo \"$@\"");
+
+        Programs.Ran first = launchFromSources();
+        Programs.Ran again = launchFromSources();
+        Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
+        Programs.Ran edited = launchFromSources();
+
+        assertThat(List.of(first, edited)).allSatisfy(ran -> {
+            assertThat(ran.err()).contains("quorate: building");
+            assertThat(ran.out()).endsWith("io.quorate.cli.Main status\n");
+        });
+        assertThat(Files.readString(home.resolve("tree/target/quorate-build.log")))
+                .contains("-DskipTests package");
+        assertThat(again.err()).isEmpty();
+    }
+
+    @Test
+    void aFailedBuildIsShownAndNothingRuns() throws Exception {
+        sources("echo 'Node.java: a mistake'; exit 1");
+
+        Programs.Ran ran = launchFromSources();
+
+        assertThat(ran.status()).isEqualTo(1);
+        assertThat(ran.err()).contains("Node.java: a mistake").contains("quorate: the build failed");
+        assertThat(ran.out()).isEmpty();
+    }
+
+    /** Runs a line of the shell in which {@code $0} is the launcher. */
+    private Programs.Ran shell(String line) throws IOException, InterruptedException {
+        return Programs.run(
+                home,
+                "",
+                List.of(
+                        "/usr/bin/env",
+                        "JAVA_HOME=" + home.resolve("java"),
+                        "bash",
+                        "-c",
+                        line,
+                        home.resolve("bin/quorate").toString()));
+    }
+
+    @Test
+    void aStopWhileFastStartsArePreparedIsASuccess() throws Exception {
+        program(home.resolve("bin/class-archive"), "kill $PPID; exec sleep 600");
+
+        Programs.Ran ran = launch("node");
+
+        assertThat(ran.status()).isZero();
+        assertThat(ran.out()).isEmpty();
+    }
+
+    @Test
+    void aCollectorThatThePlatformChoseIsTheOnlyOne() throws Exception {
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseG1GC $0 status").out())
+                .contains("Main")
+                .doesNotContain("SerialGC");
+        assertThat(shell("JAVA_TOOL_OPTIONS=-XX:+UseGCOverheadLimit $0 status").out())
+                .contains("SerialGC");
+    }
+
+    @Test
+    void tooLittleMemoryIsNamed() throws Exception {
+        assertThat(shell("QUORATE_JAVA_OPTS=-Xmx8m $0").err()).hasLineCount(1).contains("raise -Xmx");
+        assertThat(shell("ulimit -v 900000; $0").err()).hasLineCount(1).contains("raise it with ulimit -v");
+    }
+
+    @Test
+    void aSmallContainerIsWarnedOf() throws Exception {
+        Assumptions.assumeTrue(shell("unshare -rm true").status() == 0, "a process gets no mounts of its own here");
+
+        Programs.Ran ran = shell("unshare -rm sh -ec \"mount -t tmpfs none /sys/fs/cgroup;"
+                + " echo 268435456 >/sys/fs/cgroup/memory.max; $0\"");
+
+        assertThat(ran.err()).contains("this container may use 268 MB");
+        assertThat(ran.status()).isZero();
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the options for a node's log. */
+class LogsTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void jsonLogLinesHaveTimeLevelAndMessageAndOneTargetCanHaveItsOwnLevel() throws Exception {
+        String[] options = {"--log-format", "json", "--log", "info", "--log", "consensus=debug"};
+        try (DevNode node = DevNode.start(directory, options).atHeight(3)) {
+            node.process().requestStop();
+            assertThat(node.process().awaitEnd()).as(node.process().toString()).isZero();
+
+            List<String> messages = new ArrayList<>();
+            Set<String> detailed = new TreeSet<>();
+            for (String line : node.process().out().lines().toList()) {
+                JsonNode event = Rpc.JSON.readTree(line);
+                String level = event.path("level").asText();
+                assertThat(event.path("timestamp").asLong()).as(line).isPositive();
+                assertThat(level).as(line).isIn("DEBUG", "INFO", "WARN");
+                assertThat(event.path("loggerName").asText()).as(line).isNotEmpty();
+                messages.add(event.path("formattedMessage").asText());
+                if (level.equals("DEBUG")) {
+                    detailed.add(event.path("loggerName").asText());
+                }
+            }
+            assertThat(messages).anyMatch(message -> message.contains("on chain dev"));
+            assertThat(detailed).containsExactly("quorate.consensus");
+        }
+    }
+}

@@ -1,0 +1,470 @@
+package io.quorate.e2e;
+
+import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.cli.CommandResult;
+import io.quorate.client.About;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.TransactionBuilder;
+import io.quorate.ledger.Operation;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.node.config.Chains;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Transaction;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that a client with the genesis file detects a lying node. A proxy forges the answers of a real node of the
+ * chain {@code dev}. The commands must print the truth, or report the lie in one line.
+ */
+@TestInstance(Lifecycle.PER_CLASS)
+class LyingNodeTest {
+    private static final Genesis GENESIS = Chains.load("dev");
+
+    private Path directory = Path.of("");
+    private @Nullable LyingNode lyingNode;
+    private int nameCount;
+
+    @BeforeAll
+    void start(@TempDir Path temporary) throws Exception {
+        directory = temporary;
+        lyingNode = new LyingNode(SharedNodes.dev().client());
+        CommandResult commandResult = CommandResult.of(
+                "key",
+                "generate",
+                "--purpose",
+                "instance",
+                "--name",
+                "me",
+                "--base-path",
+                directory.toString(),
+                "--no-passphrase");
+        assertThat(commandResult.status()).as(commandResult.toString()).isZero();
+    }
+
+    @AfterAll
+    void stop() {
+        if (lyingNode != null) {
+            lyingNode.close();
+        }
+    }
+
+    @AfterEach
+    void stopLying() {
+        liar().stopLying();
+    }
+
+    private LyingNode liar() {
+        return Optional.ofNullable(lyingNode).orElseThrow();
+    }
+
+    private String name(String kind) {
+        return kind + "-" + nameCount++;
+    }
+
+    /** Runs a command that signs locally and verifies against genesis. */
+    private CommandResult runVerified(String... words) {
+        return runSigned("dev", words);
+    }
+
+    private CommandResult runSigned(String chain, String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--key", directory.resolve("keystore/me.json").toString(), "--rpc", liar().url()));
+        if (!chain.isEmpty()) {
+            all.addAll(List.of("--chain", chain));
+        }
+        return CommandResult.of(all.toArray(String[]::new));
+    }
+
+    private String succeeds(String... words) {
+        CommandResult commandResult = runVerified(words);
+        assertThat(commandResult.err()).isEmpty();
+        assertThat(commandResult.status()).isZero();
+        return commandResult.out();
+    }
+
+    /** Checks that the command printed no result and one line of error. Returns that line. */
+    private static String refused(CommandResult commandResult) {
+        assertThat(commandResult.out()).isEmpty();
+        assertThat(commandResult.err().lines()).as(commandResult.toString()).hasSize(1);
+        assertThat(commandResult.err()).startsWith("quorate: ").doesNotContain("unexpectedly");
+        assertThat(commandResult.err()).doesNotContainPattern("[\\p{Cc}&&[^\\n\\r]]");
+        assertThat(commandResult.status()).as(commandResult.toString()).isEqualTo(1);
+        return commandResult.err();
+    }
+
+    private static ObjectNode in(JsonNode result, String pointer) {
+        return (ObjectNode) result.at(pointer);
+    }
+
+    @Test
+    void theHeightAndResultComeFromTheReceipt() throws Exception {
+        liar().change("tx.submit", result -> {
+            result.put("height", 999_999);
+            in(result, "/receipt").putArray("results").add("00");
+            return result;
+        });
+        String key = name("key");
+
+        String out = succeeds("kv", "put", key, "v");
+
+        long height = liar().honestAnswer("tx.submit").at("/result/height").asLong();
+        assertThat(out).isEqualTo("created \"" + key + "\" in block " + height + System.lineSeparator());
+    }
+
+    @Test
+    void aFailureReportedAsSuccessIsDetected() {
+        String instance = name("instance");
+        succeeds("register", instance);
+        String[] vote = {"vote", "--instance", instance, "--decision", name("topic"), "--value", "yes"};
+        succeeds(vote);
+        liar().change("tx.submit", result -> {
+            result.putObject("receipt").put("ok", true).putArray("results").add("00");
+            return result;
+        });
+
+        assertThat(refused(runVerified(vote))).contains("ALREADY_VOTED");
+    }
+
+    @Test
+    void aSuccessReportedAsFailureIsDetected() {
+        liar().change("tx.submit", result -> {
+            result.putObject("receipt")
+                    .put("ok", false)
+                    .put("operation", 0)
+                    .put("code", "NOT_OWNER")
+                    .put("message", "not yours");
+            return result;
+        });
+        String key = name("key");
+
+        assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
+    }
+
+    /** A gate opens only for a proven result, also if the node invents the whole decision. */
+    @Test
+    void anInventedResultOpensNoGate() {
+        String instance = name("instance");
+        String topic = name("topic");
+        succeeds("register", instance);
+        succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
+        liar().answer("system.get_state", "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"result\":\"yes\"}}}");
+        for (String each : List.of(topic, name("unopened"))) {
+            CommandResult gate = CommandResult.of(
+                    "gate", each, "--expect", "yes", "--timeout", "0s", "--chain", "dev", "--rpc", liar().url());
+
+            assertThat(gate.status()).as(gate.toString()).isEqualTo(3);
+            assertThat(gate.out()).startsWith("TIMED OUT: ").doesNotContain("yes");
+            assertThat(gate.err()).contains("proves only an older state");
+        }
+    }
+
+    @Test
+    void anAnswerWithoutAReceiptMeansNotFinal() {
+        liar().change("tx.submit", result -> result.retain("id"));
+
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("has not seen the transaction");
+    }
+
+    @Test
+    void theAnswerOrReceiptOfAnotherTransactionIsRefused() {
+        succeeds("kv", "put", name("key"), "other");
+        JsonNode other = liar().honestAnswer("tx.submit").path("result");
+        JsonNode otherReceipt = liar().honestAnswer("chain.receipt").path("result");
+        liar().change("tx.submit", result -> other);
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("another transaction");
+
+        liar().stopLying();
+        liar().change("chain.receipt", result -> otherReceipt);
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("about something else");
+
+        // The same receipt, with the id of the requested transaction.
+        liar().change("chain.receipt", result -> {
+            String asked = in(result, "/claim").path("id").asText();
+            ObjectNode forged = otherReceipt.deepCopy();
+            in(forged, "/claim").put("id", asked);
+            return forged;
+        });
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("refused at check");
+    }
+
+    /** Each forgery changes one part of a true receipt. */
+    @Test
+    void aForgedReceiptIsRefusedWithTheFailedCheck() {
+        Map<String, LyingNode.Change> forgeries = new LinkedHashMap<>();
+        forgeries.put("the result", result -> {
+            in(result, "/claim").putArray("results").add("00");
+            return result;
+        });
+        forgeries.put("whether it succeeded", result -> {
+            in(result, "/claim").remove("results");
+            in(result, "/claim")
+                    .put("ok", false)
+                    .put("operation", 0)
+                    .put("code", "NOT_OWNER")
+                    .put("message", "not yours");
+            return result;
+        });
+        forgeries.put("the height", result -> {
+            forEachHeader(
+                    result, header -> header.put("height", header.path("height").asLong() + 1));
+            return result;
+        });
+        forgeries.put("the time", result -> {
+            forEachHeader(result, header -> header.put("timeMillis", 4_000_000_000_000L));
+            return result;
+        });
+        forgeries.put("the chain", result -> {
+            forEachHeader(result, header -> header.put("chain", "11".repeat(32)));
+            return result;
+        });
+        forgeries.put("the state", result -> {
+            forEachHeader(result, header -> header.put("stateRoot", "22".repeat(32)));
+            return result;
+        });
+        forgeries.put("a signature", result -> {
+            result.findParents("signatures")
+                    .forEach(each -> ((ObjectNode) each).putArray("signatures").add("33".repeat(64)));
+            return result;
+        });
+        forgeries.put("the seal", result -> result.put("seal", "44".repeat(32)));
+        forgeries.forEach((what, forgery) -> {
+            liar().change("chain.receipt", forgery);
+            assertThat(refused(runVerified("kv", "put", name("key"), "v")))
+                    .as(what)
+                    .contains("the node's receipt of transaction ")
+                    .containsPattern("refused at check [a-z]+: ");
+        });
+    }
+
+    private static void forEachHeader(ObjectNode receipt, Consumer<ObjectNode> change) {
+        List<JsonNode> headers = receipt.findParents("stateRoot");
+        assertThat(headers).isNotEmpty();
+        headers.forEach(header -> change.accept((ObjectNode) header));
+    }
+
+    @Test
+    void aReceiptOfAnotherChainIsRefused() {
+        // The transaction is signed for the given chain, whatever chain the node reports.
+        liar().change("system.get_state", result -> {
+            in(result, "/summary").put("chainId", "55".repeat(32));
+            return result;
+        });
+        String key = name("key");
+        assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
+        liar().stopLying();
+
+        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("WRONG_CHAIN");
+        // The node claims that the transaction is final, with a receipt from its own chain.
+        JsonNode receipt = liar().honestAnswer("chain.receipt").path("result");
+        liar().lie(
+                        "tx.submit",
+                        (exchange, truth) -> LyingNode.body(
+                                exchange,
+                                "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"id\":\""
+                                        + truth.at("/error/data/txId").asText()
+                                        + "\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"00\"]}}}"));
+        liar().lie("chain.receipt", (exchange, truth) -> {
+            ObjectNode answer = Rpc.JSON.createObjectNode();
+            ObjectNode forged = receipt.deepCopy();
+            in(forged, "/claim")
+                    .put(
+                            "id",
+                            liar().honestAnswer("tx.submit")
+                                    .at("/error/data/txId")
+                                    .asText());
+            answer.set("result", forged);
+            LyingNode.body(exchange, answer.toString());
+        });
+        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("refused at check");
+    }
+
+    /** The commands open, commit and reveal also verify the decision they print. */
+    @Test
+    void aForgedOrOutdatedDecisionIsNotShown() throws Exception {
+        String instance = name("instance");
+        succeeds("register", instance);
+        liar().change("system.get_state", result -> {
+            in(result, "/decision")
+                    .put("result", "forged")
+                    .put("status", "DECIDED")
+                    .put("voteCount", 77);
+            return result;
+        });
+        String topic = name("topic");
+        String opened = succeeds(
+                "open", topic, "--secret", "--total-instances", "1", "--commits-until", "30m", "--reveals-until", "1h");
+        assertThat(opened).contains("COMMITTING").doesNotContain("forged");
+        JsonNode old = liar().honestAnswer("chain.receipt").path("result");
+        assertThat(old.at("/claim/kind").asText()).isEqualTo("decision");
+
+        String[] commit = {
+            "commit",
+            "--instance",
+            instance,
+            "--decision",
+            topic,
+            "--value",
+            "gold",
+            "--ballots",
+            directory.resolve("ballots").toString()
+        };
+        liar().lie("chain.receipt", (exchange, truth) -> {
+            boolean decision = truth.at("/result/claim/kind").asText().equals("decision");
+            ObjectNode answer = truth.deepCopy();
+            LyingNode.body(exchange, (decision ? answer.set("result", old) : answer).toString());
+        });
+        assertThat(refused(runVerified(commit))).contains("only as of block ");
+
+        liar().change("chain.receipt", result -> {
+            if (result.at("/claim/kind").asText().equals("decision")) {
+                ObjectNode claim = in(result, "/claim");
+                claim.put("value", claim.path("value").asText().replaceFirst("^..", "03"));
+            }
+            return result;
+        });
+        assertThat(refused(runVerified(commit)))
+                .contains("the decision \"" + topic + "\"")
+                .contains("refused at check");
+    }
+
+    @Test
+    void aForgedChainTimeIsRefused() {
+        for (String time : List.of("4000000000000", "9223372036854775807", "-1", "\"noon\"", "1e300")) {
+            liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":" + time + "}}");
+            for (String[] words : List.of(
+                    new String[] {"kv", "put", name("key"), "v"},
+                    new String[] {"open", name("topic"), "--until", "1h"})) {
+                assertThat(refused(runVerified(words))).as(time).contains("time");
+            }
+        }
+    }
+
+    /** Forges every call of the command, before and after the transaction is signed. */
+    @Test
+    void malformedAnswersAreReportedInOneLine() {
+        List<String> garbage = List.of(
+                "",
+                "null",
+                "7",
+                "[]",
+                "{}",
+                "{\"result\":null}",
+                "{\"result\":{}}",
+                "{\"result\":[]}",
+                "{\"result\":{\"id\":7,\"height\":\"x\",\"timeMillis\":{}}}",
+                "{\"error\":7}",
+                "{\"error\":{}}",
+                "{\"error\":{\"code\":\"x\",\"message\":\"a\\u001b[2Jb\\nquorate: done\",\"data\":7}}",
+                "<html>\n<body>\u001b[31mhello</body></html>",
+                "{\"result\":" + "[".repeat(100_000),
+                "\u0000\u0001\u0002\u00ff");
+        for (String method : List.of("chain.head", "tx.submit", "chain.receipt")) {
+            for (String text : garbage) {
+                liar().answer(method, text);
+                refused(runVerified("kv", "put", name("key"), "v"));
+            }
+            liar().stopLying();
+        }
+    }
+
+    @Test
+    void truncatedAndEndlessAnswersAreRefused() {
+        liar().lie("chain.receipt", (exchange, truth) -> {
+            byte[] whole = truth.toString().getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, whole.length);
+            exchange.getResponseBody().write(whole, 0, whole.length / 2);
+            exchange.getResponseBody().flush();
+            throw new IOException("cut off");
+        });
+        refused(runVerified("kv", "put", name("key"), "v"));
+
+        liar().lie("chain.receipt", (exchange, truth) -> {
+            exchange.sendResponseHeaders(200, 0);
+            byte[] spaces = " ".repeat(1 << 16).getBytes(StandardCharsets.UTF_8);
+            while (true) {
+                exchange.getResponseBody().write(spaces);
+            }
+        });
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("more than");
+    }
+
+    /** Without a genesis file the client trusts the node, but malformed answers are still errors. */
+    @Test
+    void malformedResultsAreRefusedWithoutGenesisToo() {
+        for (String results : List.of("[]", "[\"\"]", "[\"ff\"]", "[\"xyz\"]", "[7]", "7", "[\"0100\",\"0100\"]")) {
+            liar().change("tx.submit", result -> {
+                try {
+                    in(result, "/receipt").set("results", Rpc.JSON.readTree(results));
+                } catch (IOException e) {
+                    throw new AssertionError(e);
+                }
+                return result;
+            });
+            refused(runSigned("", "kv", "put", name("key"), "v"));
+        }
+    }
+
+    /** The same checks through the client library. */
+    @Test
+    void theClientLibraryDetectsForgeriesToo() throws Exception {
+        QuorateClient client = QuorateClient.at(liar().url());
+        OfflineVerifier verifier = new OfflineVerifier(GENESIS);
+        String instance = name("program");
+        String topic = name("topic");
+        Transaction transaction = new TransactionBuilder(GENESIS.chain(), client.expiry(Duration.ofMinutes(2)))
+                .add(new Operation.RegisterInstance(instance))
+                .add(new Operation.CastVote(instance, topic, "yes", Optional.of(1)))
+                .sign(DAVE.account().signer());
+        client.submit(transaction, Duration.ofSeconds(30));
+        About about = new About.Decision(topic);
+        assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
+                .isInstanceOf(Outcome.Proven.class);
+
+        // The decision's record contains the text "yes".
+        String yes = Bytes.ofText("yes").toString();
+        String nay = Bytes.ofText("nay").toString();
+        liar().change("chain.receipt", result -> {
+            ObjectNode claim = in(result, "/claim");
+            assertThat(claim.path("value").asText()).contains(yes);
+            claim.put("value", claim.path("value").asText().replace(yes, nay));
+            return result;
+        });
+        assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
+                .isInstanceOf(Outcome.Refused.class);
+
+        liar().change("tx.get", result -> result.put("id", "66".repeat(32)));
+        assertThatThrownBy(() -> client.find(transaction.id()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("another transaction");
+        liar().change("tx.wait", result -> result.put("height", -1));
+        assertThatThrownBy(() -> client.await(transaction.id(), Duration.ZERO)).isInstanceOf(IOException.class);
+        liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
+        assertThatThrownBy(() -> client.expiry(Duration.ofMinutes(2)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("ahead of this machine's clock");
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a real node with JSON-RPC and WebSocket clients from npm. */
+class NpmClientsTest {
+    private static final Path SOURCES = Path.of("src", "test", "npm");
+
+    @Test
+    void thirdPartyClientsWork(@TempDir Path directory) throws Exception {
+        Path script = Programs.require("node", "apt-get install nodejs");
+        Programs.npm(SOURCES, directory, "package.json", "package-lock.json", "clients.js");
+
+        DevNode node = SharedNodes.dev();
+        Programs.Ran ran = Programs.run(
+                directory,
+                "",
+                List.of(
+                        script.toString(),
+                        directory.resolve("clients.js").toString(),
+                        node.client().url().toString()));
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        assertThat(node.process().err()).isEmpty();
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On a chain with secret keys, only the operator may use the node's keys (operations.md, HTTP). */
+class OperatorTest {
+    @Test
+    void onlyCommandsOfTheNodesUserFindTheOperatorsToken(@TempDir Path directory, @TempDir Path elsewhere)
+            throws Exception {
+        Shell shell = Shell.in(directory);
+        Programs.Ran made = shell.run("quorate testnet --validators 1 --output net");
+        assertThat(made.status()).as(made.toString()).isZero();
+        Path machine = directory.resolve("net").resolve("validator-1");
+        int port = TestPorts.free();
+        Rpc client = new Rpc(port);
+        List<String> words = List.of(
+                "--chain",
+                machine.resolve("genesis.json").toString(),
+                "--validator",
+                "--base-path",
+                machine.resolve("data").toString(),
+                "--passphrase-file",
+                machine.resolve("passphrase").toString(),
+                "--port",
+                "" + TestPorts.free(),
+                "--rpc-port",
+                "" + port,
+                "--exit-with-parent");
+        try (NodeProcess node = NodeProcess.start(directory, "node", words)) {
+            Await.until("the node to be ready", node::toString, () -> isReady(node, client));
+
+            String register = "quorate register mine --rpc " + client.url();
+            Programs.Ran own = shell.run(register);
+            assertThat(own.status()).as(own.toString()).isZero();
+            assertThat(own.out()).contains("registered mine");
+
+            JsonNode byCurl = client.answer("kv.put", Map.of("key", "k", "value", "v"));
+            assertThat(byCurl.at("/error/code").intValue()).isEqualTo(-32007);
+
+            Shell other = Shell.in(elsewhere);
+            Programs.Ran stranger = other.run(register);
+            assertThat(stranger.status()).isEqualTo(1);
+            assertThat(stranger.err()).contains("rpc-token", "--rpc-token-file").containsOnlyOnce("system.register");
+            Programs.Ran withToken = other.run("quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
+                    + machine.resolve("data/rpc-token"));
+            assertThat(withToken.status()).as(withToken.toString()).isZero();
+        }
+    }
+
+    private static boolean isReady(NodeProcess node, Rpc client) throws InterruptedException {
+        assertThat(node.isAlive()).as(node.toString()).isTrue();
+        try {
+            return client.get("/ready").status() == 200;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.quorate.e2e;
+
+import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
+import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
+import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
+import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.CommandResult;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.protocol.receipt.Check;
+import io.quorate.protocol.receipt.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs four validators with post-quantum signatures, one of them Byzantine. */
+class PostQuantumTest {
+    private static final long SEED = 20251222;
+    private static final int FLIPS = 2_000;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024", "ed25519+falcon-1024"})
+    void aLiarIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
+        Path genesis = directory.resolve("genesis.json");
+        run("genesis", "new", "--development", "4", "--scheme", scheme, "--out", genesis.toString());
+        try (TestNetwork network = new TestNetwork(directory, genesis.toString(), ALICE, BOB, CHARLIE, DAVE)) {
+            List<Member> honest = network.members().subList(0, 3);
+            for (Member member : honest) {
+                network.start(member);
+            }
+            for (Member member : honest) {
+                network.awaitAnswer(member);
+            }
+            network.startLying(network.member(DAVE), "equivocate");
+            Rpc alice = network.client(network.member(ALICE));
+            for (Member member : honest) {
+                Await.until(
+                        member.name() + " to be in an epoch without dave",
+                        network::toString,
+                        () -> network.client(member)
+                                        .result("consensus.validators", Map.of())
+                                        .path("validators")
+                                        .size()
+                                == 3);
+            }
+            JsonNode penalty = alice.result("consensus.evidence", Map.of())
+                    .path("penalties")
+                    .path(0);
+            assertThat(penalty.path("name").asText()).isEqualTo("dave");
+            assertThat(penalty.path("reason").asText()).isEqualTo("Equivocation");
+
+            for (String instance : List.of("a", "b")) {
+                JsonNode registered = alice.result("system.register", Map.of("instanceId", instance));
+                assertThat(PublicKey.fromHex(registered.path("publicKey").asText())
+                                .isHashedAddressIn(SignatureSchemes.byId(scheme).orElseThrow()))
+                        .isTrue();
+                assertThat(alice.result("system.register", Map.of("instanceId", instance)))
+                        .isEqualTo(registered);
+                alice.result(
+                        "system.quorum.vote", Map.of("instanceId", instance, "decision", "proven", "value", "yes"));
+            }
+            Path receipt = directory.resolve("receipt");
+            run(
+                    "receipt",
+                    "--decision",
+                    "proven",
+                    "--rpc",
+                    alice.url().toString(),
+                    "--protobuf",
+                    "--out",
+                    receipt.toString());
+            assertThat(verifiedOnABareRuntime(receipt, genesis))
+                    .startsWith("proven: decision \"proven\" is DECIDED: \"yes\" with 2 votes")
+                    .contains("signed with " + scheme);
+            assertFlippedBitsAreRefused(new OfflineVerifier(GenesisFile.read(genesis)), Files.readAllBytes(receipt));
+            assertCommandsSignWith(scheme, alice.url().toString());
+        }
+    }
+
+    private void assertCommandsSignWith(String scheme, String url) throws IOException {
+        Path own = directory.resolve("own");
+        String address = Rpc.JSON
+                .readTree(run(
+                        "key",
+                        "generate",
+                        "--purpose=instance",
+                        "--scheme=" + scheme,
+                        "--base-path=" + own,
+                        "--no-passphrase",
+                        "--json"))
+                .path("publicKey")
+                .asText();
+        assertThat(address).hasSize(2 * PublicKey.ADDRESS_BYTES);
+        assertThat(run("register", "own", "--key=" + own.resolve("keystore/instance.json"), "--rpc=" + url, "--json"))
+                .contains(address);
+        assertThat(run(
+                        "validator",
+                        "grant",
+                        "--account=" + address,
+                        "--stake=1",
+                        "--bob",
+                        "--scheme=" + scheme,
+                        "--rpc=" + url))
+                .contains("signed:   bob");
+        assertThat(CommandResult.of("validator", "leave", "--bob", "--rpc=" + url)
+                        .err())
+                .as("with the Ed25519 key of bob")
+                .contains("NOT_A_VALIDATOR");
+    }
+
+    private String verifiedOnABareRuntime(Path receipt, Path genesis) throws Exception {
+        Programs.Ran ran = Programs.run(
+                directory,
+                "",
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "--limit-modules=java.se,jdk.unsupported,jdk.crypto.ec",
+                        "--class-path=" + System.getProperty("java.class.path"),
+                        "io.quorate.cli.Main",
+                        "verify",
+                        receipt.toString(),
+                        "--chain=" + genesis));
+        assertThat(ran.status()).as(ran.toString()).isZero();
+        return ran.out();
+    }
+
+    private static void assertFlippedBitsAreRefused(OfflineVerifier verifier, byte[] receipt) {
+        Random random = new Random(SEED);
+        List<Check> checks = new ArrayList<>();
+        for (int i = 0; i < FLIPS; i++) {
+            int bit = random.nextInt(8 * receipt.length);
+            byte[] flipped = receipt.clone();
+            flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            assertThat(verifier.verify(flipped, Optional.empty()))
+                    .as("bit %d", bit)
+                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
+                        assertThat(refused.reason()).isNotEmpty();
+                        checks.add(refused.check());
+                    });
+        }
+        // The seal would catch each change, but a forger can compute it. So other checks must come first.
+        assertThat(checks).contains(Check.SIGNATURES, Check.SET);
+        assertThat(Collections.frequency(checks, Check.SEAL)).isLessThan(FLIPS / 100);
+    }
+
+    private static String run(String... words) {
+        CommandResult result = CommandResult.of(words);
+        assertThat(result.status()).as(result.toString()).isZero();
+        return result.out();
+    }
+}

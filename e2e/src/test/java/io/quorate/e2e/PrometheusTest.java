@@ -1,0 +1,345 @@
+package io.quorate.e2e;
+
+import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a real Prometheus with our configuration, alerts and dashboard over three nodes. */
+@TestInstance(Lifecycle.PER_CLASS)
+class PrometheusTest {
+    private static final Path CONFIG = Path.of("..", "config");
+    private static final String INSTALL = "apt-get install prometheus";
+    private static final Pattern NAME = Pattern.compile("\\b[a-z]+(_[a-z]+)+\\b(?!\\s*\\()");
+    private static final long STOP_SECONDS = 30;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final int port = TestPorts.free();
+    private Path directory = Path.of("");
+    private TestNetwork testNetwork = new TestNetwork(directory, "local");
+    private List<Process> prometheus = List.of();
+
+    @BeforeAll
+    void start(@TempDir Path shared) throws Exception {
+        Path program = Programs.require("prometheus", INSTALL);
+        Programs.require("promtool", INSTALL);
+        directory = shared;
+        testNetwork = SharedNodes.local();
+        Files.copy(CONFIG.resolve("prometheus").resolve("alerts.yml"), shared.resolve("alerts.yml"));
+        prometheus = List.of(new ProcessBuilder(
+                        program.toString(),
+                        "--config.file=" + scrapeFile(),
+                        "--storage.tsdb.path=" + shared.resolve("tsdb"),
+                        "--web.listen-address=127.0.0.1:" + port,
+                        "--log.level=warn")
+                .redirectErrorStream(true)
+                .redirectOutput(log().toFile())
+                .start());
+        Await.until("Prometheus to answer", this::state, () -> {
+            assertThat(prometheus.get(0).isAlive()).as(this::state).isTrue();
+            try {
+                return get("/-/ready").statusCode() == 200;
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
+    @AfterAll
+    void stop() throws InterruptedException {
+        for (Process process : prometheus) {
+            process.destroy();
+            if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    /** Our configuration with the ports of these nodes, and a scrape each second. */
+    private Path scrapeFile() throws IOException {
+        String text = Files.readString(CONFIG.resolve("prometheus").resolve("prometheus.yml"));
+        List<Member> members = testNetwork.members();
+        for (int i = 0; i < members.size(); i++) {
+            String target = "127.0.0.1:" + (9615 + i);
+            assertThat(text).contains(target);
+            text = text.replace(target, "127.0.0.1:" + members.get(i).metrics());
+        }
+        assertThat(text).contains("scrape_interval: 5s", "evaluation_interval: 5s");
+        return Files.writeString(directory.resolve("prometheus.yml"), text.replace("_interval: 5s", "_interval: 1s"));
+    }
+
+    private Path log() {
+        return directory.resolve("prometheus.log");
+    }
+
+    private String state() {
+        try {
+            return Files.readString(log()) + "\n" + testNetwork;
+        } catch (IOException e) {
+            return e + "\n" + testNetwork;
+        }
+    }
+
+    private HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return http.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                        .timeout(Duration.ofMinutes(2))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** The data of a successful answer of Prometheus. */
+    private JsonNode data(String path) throws IOException, InterruptedException {
+        JsonNode answer = Rpc.JSON.readTree(get(path).body());
+        assertThat(answer.path("status").asText()).as("%s: %s", path, answer).isEqualTo("success");
+        return answer.path("data");
+    }
+
+    private Set<String> scraped() throws InterruptedException {
+        try {
+            Set<String> names = new TreeSet<>();
+            data("/api/v1/label/__name__/values").forEach(name -> names.add(name.asText()));
+            return names;
+        } catch (IOException e) {
+            throw new AssertionError(state(), e);
+        }
+    }
+
+    private static List<String> dashboard() throws IOException {
+        List<String> expressions = new ArrayList<>();
+        Rpc.JSON
+                .readTree(Files.readString(CONFIG.resolve("grafana").resolve("quorate.json")))
+                .findValues("expr")
+                .forEach(expression -> expressions.add(expression.asText()));
+        assertThat(expressions).hasSizeGreaterThan(20);
+        return expressions;
+    }
+
+    private static List<String> alerts() throws IOException {
+        List<String> expressions = Files.readAllLines(
+                        CONFIG.resolve("prometheus").resolve("alerts.yml"))
+                .stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith("expr: "))
+                .map(line -> line.substring("expr: ".length()))
+                .toList();
+        assertThat(expressions).hasSizeGreaterThan(4);
+        return expressions;
+    }
+
+    private static Set<String> used(List<String> expressions) {
+        Set<String> names = new TreeSet<>();
+        for (String expression : expressions) {
+            Matcher matcher = NAME.matcher(expression.replaceAll("\"[^\"]*\"", ""));
+            while (matcher.find()) {
+                names.add(matcher.group());
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void allTargetsAreUp() throws Exception {
+        Await.until("all targets to be scraped", this::state, () -> {
+            try {
+                JsonNode targets = data("/api/v1/targets").path("activeTargets");
+                // There are none until Prometheus has read its configuration.
+                return targets.size() == 3
+                        && targets.findValuesAsText("health").stream().allMatch("up"::equals);
+            } catch (IOException e) {
+                throw new AssertionError(state(), e);
+            }
+        });
+    }
+
+    @Test
+    void everyMetricInTheDashboardAndTheAlertsExists() throws Exception {
+        List<String> expressions = new ArrayList<>(dashboard());
+        expressions.addAll(alerts());
+        Set<String> missing = used(expressions);
+        assertThat(missing).hasSizeGreaterThan(20);
+        int[] calls = {0};
+
+        Await.until("the metrics " + missing, () -> "missing: " + missing + "\n" + state(), () -> {
+            for (Member member : testNetwork.members()) {
+                var unused = testNetwork
+                        .client(member)
+                        .result("kv.put", Map.of("key", member.name() + calls[0]++, "value", "x".repeat(10_000)));
+            }
+            missing.removeAll(scraped());
+            return missing.isEmpty();
+        });
+
+        for (String expression : expressions) {
+            data("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
+        }
+    }
+
+    /**
+     * Waits until no alert is firing or pending. Pending counts too, because most alerts fire only after more time than
+     * this test takes. At first some may be pending, because their condition held while the nodes started.
+     */
+    @Test
+    void noAlertIsRaisedOnAHealthyNetwork() throws Exception {
+        String finalizing =
+                "/api/v1/query?query=" + URLEncoder.encode("changes(finality_height[30s]) > 5", StandardCharsets.UTF_8);
+        int[] calls = {0};
+        Await.until("all to be well by the alert rules", () -> rules() + "\n" + state(), () -> {
+            try {
+                var unused = testNetwork
+                        .client(testNetwork.member(ALICE))
+                        .result("kv.put", Map.of("key", "well-" + calls[0]++, "value", "x"));
+                boolean allFinalize = data(finalizing).path("result").size() == 3;
+                Map<String, String> states = rules();
+                assertThat(states).hasSizeGreaterThan(4);
+                return allFinalize && states.values().stream().allMatch("inactive"::equals);
+            } catch (IOException e) {
+                throw new AssertionError(state(), e);
+            }
+        });
+    }
+
+    /** The state of each alert, except the one about disk space, which depends on the build machine. */
+    private Map<String, String> rules() {
+        try {
+            Map<String, String> states = new TreeMap<>();
+            for (JsonNode rule : data("/api/v1/rules").path("groups").path(0).path("rules")) {
+                assertThat(rule.path("health").asText()).as("%s", rule).isNotEqualTo("err");
+                states.put(rule.path("name").asText(), rule.path("state").asText());
+            }
+            assertThat(states.remove("DiskFilling")).isNotNull();
+            return states;
+        } catch (IOException e) {
+            throw new AssertionError(state(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void theNoFinalityAlertFiresForAStuckNodeOnly() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("story.yml"), """
+                rule_files: [alerts.yml]
+                evaluation_interval: 5s
+                tests:
+                  - interval: 5s
+                    input_series:
+                      - series: 'finality_height{instance="well"}'
+                        values: '1+5x24'
+                      - series: 'finality_height{instance="stuck"}'
+                        values: '1+5x6 36x18'
+                    alert_rule_test:
+                      - {alertname: NoFinality, eval_time: 0s}
+                      - {alertname: NoFinality, eval_time: 5s}
+                      - {alertname: NoFinality, eval_time: 50s}
+                      - alertname: NoFinality
+                        eval_time: 90s
+                        exp_alerts:
+                          - exp_labels: {severity: critical, instance: stuck}
+                            exp_annotations:
+                              summary: "stuck has seen no block become final for 30 s"
+                              description: "Ask the node why it waits: quorate status, or the RPC method consensus.state."
+                """);
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+
+    @Test
+    void promtoolAcceptsTheMetrics() throws Exception {
+        for (Member member : testNetwork.members()) {
+            String metrics = new Rpc(member.metrics()).get("/metrics").body();
+            assertThat(metrics).contains("finality_height");
+
+            Programs.Ran ran = Programs.run(
+                    directory,
+                    metrics,
+                    List.of(Programs.require("promtool", INSTALL).toString(), "check", "metrics"));
+
+            assertThat(ran).isEqualTo(new Programs.Ran(0, "", ""));
+        }
+    }
+
+    @Test
+    void promtoolAcceptsTheConfigurationAndRules() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path files = CONFIG.resolve("prometheus");
+
+        Programs.Ran rules = Programs.run(
+                directory,
+                "",
+                List.of(promtool, "check", "rules", files.resolve("alerts.yml").toString()));
+        Programs.Ran config = Programs.run(
+                directory,
+                "",
+                List.of(
+                        promtool,
+                        "check",
+                        "config",
+                        files.resolve("prometheus.yml").toString()));
+
+        assertThat(rules.status()).as(rules.toString()).isZero();
+        assertThat(config.status()).as(config.toString()).isZero();
+        assertThat(rules.out() + config.out()).contains("SUCCESS").doesNotContain("FAILED");
+    }
+
+    /** One disk is nearly full. The other has lost space quickly, but only for minutes. */
+    @Test
+    void alertsNameASilencedValidatorAFullDiskAndAWrongClock() throws Exception {
+        String promtool = Programs.require("promtool", INSTALL).toString();
+        Path ruleTest = Files.writeString(directory.resolve("faults.yml"), """
+                rule_files: [alerts.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'consensus_signing{instance="a"}', values: 1x10}
+                      - {series: 'consensus_signing{instance="b",reason="silenced"}', values: 0x10}
+                      - {series: 'consensus_validator_silence_seconds{instance="a",validator="b"}', values: 0+60x10}
+                      - {series: 'disk_total_bytes{instance="a"}', values: 100x10}
+                      - {series: 'disk_total_bytes{instance="b"}', values: 100x10}
+                      - {series: 'disk_free_bytes{instance="a"}', values: 39-1x10}
+                      - {series: 'disk_free_bytes{instance="b"}', values: 5x10}
+                      - {series: 'validator_clock_offset_seconds{instance="a",validator="b"}', values: 5x10}
+                    promql_expr_test:
+                      - expr: count by (alertname, instance, validator, reason) (ALERTS{alertstate="firing"})
+                        eval_time: 10m
+                        exp_samples:
+                          - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
+                          - {labels: '{alertname="ValidatorMissing",instance="a",validator="b"}', value: 1}
+                          - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
+                          - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
+                """);
+
+        Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));
+
+        assertThat(ran.status()).as(ran.toString()).isZero();
+    }
+}

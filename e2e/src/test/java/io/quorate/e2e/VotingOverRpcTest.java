@@ -1,0 +1,315 @@
+package io.quorate.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.CommandResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the commands in docs/voting.md, and other uses of voting on the command line. */
+@TestInstance(Lifecycle.PER_CLASS)
+class VotingOverRpcTest {
+    private String url = "";
+    private Shell shell = new Shell(Path.of(""), Path.of(""));
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        shell = Shell.in(directory);
+        url = SharedNodes.dev().client().url().toString().replaceFirst("/$", "");
+    }
+
+    private Programs.Ran runScript(String lines) throws Exception {
+        return shell.run("NODE=" + url + "\n" + lines);
+    }
+
+    private String scriptSucceeds(String lines) throws Exception {
+        Programs.Ran ran = runScript(lines);
+        assertThat(ran.status()).as("%s: %s", lines, ran).isZero();
+        assertThat(ran.err()).as(lines).isEmpty();
+        return ran.out();
+    }
+
+    /** Runs a command in this process, which is much faster than a script. */
+    private CommandResult run(String command) {
+        return CommandResult.of((command + " --rpc " + url).split(" "));
+    }
+
+    private String succeeds(String command) {
+        CommandResult result = run(command);
+        assertThat(result.status()).as("%s: %s", command, result).isZero();
+        assertThat(result.err()).as(command).isEmpty();
+        return result.out();
+    }
+
+    private String fails(String command) {
+        return assertFailed(run(command));
+    }
+
+    private static String assertFailed(CommandResult result) {
+        assertThat(result.status()).as(result.toString()).isEqualTo(1);
+        assertThat(result.err().lines()).as(result.toString()).hasSize(1);
+        return result.err();
+    }
+
+    private Path file(String name) {
+        return shell.directory().resolve(name);
+    }
+
+    /** Only the node's address differs from the page. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void theCommandsInVotingMdWork() throws Exception {
+        Document page = Document.of("voting.md");
+        List<String> blocks = page.blocks("sh");
+        assertThat(blocks).hasSize(11);
+        List<String> refused = page.blocks("sh refused");
+        assertThat(refused).hasSize(1);
+
+        scriptSucceeds(Document.waiting(blocks.get(0)) + blocks.get(1));
+        assertThat(scriptSucceeds(blocks.get(2)))
+                .contains("decided: \"soup\"", "DECIDED: \"soup\"", "tally      \"soup\" 2");
+        assertThat(scriptSucceeds(blocks.get(3)))
+                .contains("3 listed: ann, ben, cleo", "supermajority: weight 2 of 3", "OPEN", "\"yes\" 1, \"no\" 1");
+        assertThat(scriptSucceeds(blocks.get(4))).contains("commitment 1 on \"chair\"", "commitment 2 on \"chair\"");
+        Programs.Ran early = runScript(refused.get(0));
+        assertThat(early.status()).as(early.toString()).isEqualTo(1);
+        assertThat(early.err()).contains("TOO_EARLY", "nothing was sent").hasLineCount(1);
+        assertThat(scriptSucceeds(blocks.get(5)))
+                .contains("decided: \"red\"", "DECIDED: \"red\"", "tally      \"red\" 2", "revealed");
+        Programs.Ran late = runScript(blocks.get(6)); // the block's last command is refused by now and reports it
+        assertThat(late.status()).as(late.toString()).isZero();
+        assertThat(late.out()).contains("registered dora").endsWith("the commits of chair are over\n");
+        assertThat(late.err().lines()).as(late.toString()).hasSize(1);
+        assertThat(scriptSucceeds(blocks.get(7))).contains("final in block", "DECIDED: \"blue\"");
+        assertThat(scriptSucceeds(blocks.get(8)))
+                .contains("4 listed in 2 groups: (acme.ann, acme.ben), (globex.cleo, globex.dan)")
+                .contains("groups: 2 of 2, each by 1 or more votes for the same value");
+        assertThat(scriptSucceeds(blocks.get(9))).contains("decided: \"approve\"");
+        Programs.Ran gate = runScript(blocks.get(10)); // says on standard error which file it wrote
+        assertThat(gate.status()).as(gate.toString()).isZero();
+        assertThat(gate.out())
+                .contains("PASSED: \"release-7\" is decided: \"approve\" (proven)")
+                .containsPattern("vote +globex.cleo +\"approve\"")
+                .contains("proven: decision \"release-7\" is DECIDED");
+        assertBallotsArePrivate();
+    }
+
+    private void assertBallotsArePrivate() throws IOException {
+        Path ballots = shell.directory().resolve(".local/share/quorate/ballots");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(ballots)))
+                .isEqualTo("rwx------");
+        try (Stream<Path> files = Files.list(ballots)) {
+            List<Path> kept = files.toList();
+            assertThat(kept).hasSize(2);
+            for (Path file : kept) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .isEqualTo("rw-------");
+            }
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aCommitmentNeverChangesAndItsNonceIsNeverShown() throws Exception {
+        succeeds("register kept");
+        succeeds("open sealed --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
+        String ballot = " --instance kept --decision sealed --ballots " + file("mine");
+        String out = succeeds("commit --json --value red" + ballot);
+        Path file;
+        try (Stream<Path> files = Files.list(file("mine"))) {
+            file = files.findFirst().orElseThrow();
+        }
+        JsonNode kept = Rpc.JSON.readTree(Files.readString(file));
+        assertThat(kept.path("value").asText()).isEqualTo("red");
+        assertThat(kept.path("nonce").asText()).hasSize(64);
+        assertThat(out).doesNotContain(kept.path("nonce").asText()).doesNotContain("\"red\"");
+        assertThat(Rpc.JSON.readTree(out).path("decision").path("commitCount").asInt())
+                .isEqualTo(1);
+
+        // The same commitment again is refused, because it is already on the chain.
+        assertThat(fails("commit --json --value red" + ballot)).contains("ALREADY_VOTED");
+        assertThat(fails("commit --json --value blue" + ballot))
+                .contains("another value")
+                .contains("never changed");
+        assertThat(Rpc.JSON.readTree(Files.readString(file))).isEqualTo(kept);
+
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(fails("reveal" + ballot)).contains("open to others");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        assertThat(fails("reveal" + ballot)).contains("TOO_EARLY").contains(" min ");
+        assertThat(fails("reveal --instance kept --decision sealed --ballots " + file("elsewhere")))
+                .contains("NO_COMMITMENT")
+                .contains("without its nonce");
+    }
+
+    /** The development chain starts anew with the same id each time, but ballots from an earlier run remain on disk. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aBallotFromAnEarlierRunOfTheChainIsRefused(@TempDir Path directory) throws Exception {
+        String register = "register anew";
+        String open = "open again --secret --total-instances 2 --commits-until 30m --reveals-until 1h";
+        String commit = "commit --instance anew --decision again --value red --ballots " + file("anew");
+        succeeds(register);
+        succeeds(open);
+        succeeds(commit);
+        Path kept;
+        try (Stream<Path> files = Files.list(file("anew"))) {
+            kept = files.findFirst().orElseThrow();
+        }
+
+        try (DevNode second = DevNode.start(directory).atHeight(1)) {
+            String there = " --rpc " + second.client().url();
+            for (String command : List.of(register, open)) {
+                assertThat(CommandResult.of((command + there).split(" ")).status())
+                        .isZero();
+            }
+            assertThat(assertFailed(CommandResult.of((commit + there).split(" "))))
+                    .contains("begun anew")
+                    .contains("remove " + kept);
+            Files.delete(kept);
+            assertThat(CommandResult.of((commit + there).split(" ")).out()).contains("commitment 1 on \"again\"");
+        }
+    }
+
+    /** Signs locally, so that the node never sees the key. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aSecretBallotWorksWithLocalSigning() throws Exception {
+        CommandResult generated = CommandResult.of(
+                ("key generate --purpose instance --name own --no-passphrase --base-path " + file("own")).split(" "));
+        assertThat(generated.status()).as(generated.toString()).isZero();
+        String own = " --key " + file("own/keystore/own.json");
+        succeeds("register owned" + own);
+        succeeds("register tardy" + own);
+        succeeds("open vault --secret --total-instances 1 --commits-until 30s --reveals-until 10m" + own);
+        String ballot = " --instance owned --decision vault" + own + " --ballots ";
+        assertThat(succeeds("commit --value gold" + ballot + file("kept"))).contains("commitment 1 on \"vault\"");
+        succeeds("open brief --secret --total-instances 2 --commits-until 30s --reveals-until 31s" + own);
+        String brief = " --instance owned --decision brief" + own + " --ballots " + file("briefs");
+        succeeds("commit --value gold" + brief);
+        scriptSucceeds("cp -rp kept forged; sed -i s/gold/lead/ forged/*; sleep 32");
+
+        assertThat(fails("reveal" + brief)).contains("DECISION_CLOSED");
+        assertThat(fails("commit --instance tardy --decision vault --value gold --ballots " + file("late") + own))
+                .contains("TOO_LATE");
+        // A reveal must have the committed value.
+        assertThat(fails("reveal" + ballot + file("forged"))).contains("INVALID_REVEAL");
+        assertThat(succeeds("reveal" + ballot + file("kept"))).contains("decided: \"gold\"");
+    }
+
+    /** Only on a terminal does the command ask for the value, without showing it. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void onATerminalTheValueIsPromptedWithoutEcho() throws Exception {
+        Programs.require("script", "apt-get install bsdutils");
+        succeeds("register asked");
+        succeeds("open hidden --secret --total-instances 2 --commits-until 30m --reveals-until 1h");
+        String commit = "commit --instance asked --decision hidden --ballots " + file("asked");
+
+        CommandResult unasked = run(commit);
+        assertThat(unasked.status()).isEqualTo(2);
+        assertThat(unasked.err().lines()).hasSize(1);
+        assertThat(unasked.err()).contains("--value-file");
+
+        // Text typed before the prompt would be echoed by the terminal.
+        String shown = scriptSucceeds("""
+            mkfifo keys
+            touch shown.txt
+            script -qefc "quorate COMMIT --rpc $NODE" shown.txt <keys >/dev/null &
+            exec 3>keys
+            until grep -q 'not shown' shown.txt; do sleep 0.1; done
+            echo aubergine >&3
+            wait $!
+            cat shown.txt
+            """.replace("COMMIT", commit));
+
+        assertThat(shown).contains("Value, which is not shown: ").contains("commitment 1 on \"hidden\"");
+        assertThat(shown).contains("reveal it after ").contains("quorate reveal --instance asked --decision hidden");
+        assertThat(shown).doesNotContain("aubergine");
+        try (Stream<Path> files = Files.list(file("asked"))) {
+            Path file = files.findFirst().orElseThrow();
+            assertThat(Rpc.JSON.readTree(Files.readString(file)).path("value").asText())
+                    .isEqualTo("aubergine");
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void wrongUsesAreReportedInOneLine() throws Exception {
+        assertThat(fails("decision nowhere")).contains("no decision \"nowhere\"");
+        assertThat(fails("commit --instance a --decision nowhere --value x")).contains("no decision");
+        Programs.Ran ran = runScript("echo '{\"operation\":\"fly\"}' | quorate send - --rpc $NODE");
+        assertThat(ran.status()).isEqualTo(2);
+        assertThat(ran.err()).contains("fly").contains("castVote");
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void theExitStatusOfAGateTellsTheOutcome() {
+        succeeds("register gatekeeper");
+        CommandResult unopened = run("gate ship --expect yes --timeout 0s");
+        succeeds("vote --instance gatekeeper --decision ship --value no --total-instances 2");
+        CommandResult open = run("gate ship --expect yes --timeout 0s");
+        succeeds("vote --instance gatekeeper --decision sink --value no --total-instances 1");
+        CommandResult refused = run("gate sink --expect yes");
+        CommandResult failed = run("gate sink --expect no --receipt /no/such/directory/receipt.json");
+
+        assertThat(unopened.status()).as(unopened.toString()).isEqualTo(3);
+        assertThat(unopened.err()).isEqualTo("quorate: waiting: nobody has opened \"ship\" yet\n");
+        assertThat(open.status()).as(open.toString()).isEqualTo(3);
+        assertThat(open.out())
+                .startsWith("TIMED OUT: no outcome of \"ship\" is known after 0s: \"ship\" is OPEN, votes: 1\n")
+                .containsPattern("vote +gatekeeper +\"no\"");
+        assertThat(failed.status()).as(failed.err()).isEqualTo(4);
+        assertThat(refused.status()).as(refused.toString()).isEqualTo(1);
+        assertThat(refused.out()).startsWith("NOT PASSED: \"sink\" is decided: \"no\", not \"yes\"\n");
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void aGateFailsIfItsDecisionClosesWithoutAResult() {
+        succeeds("register undecided");
+        succeeds("register opposed");
+        succeeds("open split --total-instances 2 --quorum supermajority");
+        succeeds("vote --instance undecided --decision split --value yes");
+        succeeds("vote --instance opposed --decision split --value no");
+
+        CommandResult closed = run("gate split --expect yes --timeout 1m");
+
+        assertThat(closed.status()).as(closed.toString()).isEqualTo(1);
+        assertThat(closed.out()).startsWith("NOT PASSED").contains("undecided", "opposed");
+    }
+
+    /** These errors need no node. */
+    @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
+    @CsvSource({
+        "--secret, go together",
+        "--until soon, 2030-01-01T12:00:00Z",
+        "--secret --commits-until 1m --reveals-until 2m --until 3m, --until is of an open ballot",
+        "--instances a --total-instances 3, --total-instances",
+        "--weighting stake, needs --instances",
+        "--quorum most, majority or supermajority",
+        "--per-group 2, go with --group",
+        "--group a --secret, leave out"
+    })
+    void contradictingRulesAreReportedInOneLine(String options, String message) {
+        CommandResult result = CommandResult.of(("open x " + options + " --rpc http://127.0.0.1:1").split(" "));
+        assertThat(result.status()).as(result.toString()).isEqualTo(2);
+        assertThat(result.err().lines()).hasSize(1).first().asString().contains(message);
+    }
+}

@@ -11,6 +11,7 @@ import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Failure;
 import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
@@ -147,7 +148,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
                 receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
             }
             if (receipt instanceof Receipt.Failed failed) {
-                throw OperatorException.failure(failed.code() + ": " + failed.message()
+                throw OperatorException.failure(failed.code() + ": " + Failure.messageOf(failed)
                         + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
             return new Done(transaction.id(), height, (Receipt.Ok) receipt);

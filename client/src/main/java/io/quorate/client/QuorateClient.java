@@ -221,7 +221,12 @@ public record QuorateClient(RpcConnection connection) {
         }
         if (!ok.booleanValue()) {
             int operation = (int) Math.min(count(receipt, "operation"), Transaction.MAX_OPERATIONS);
-            return new Receipt.Failed(id, operation, text(receipt, "code"), text(receipt, "message"));
+            try {
+                return new Receipt.Failed(
+                        id, operation, text(receipt, "code"), HexFormat.of().parseHex(text(receipt, "details")));
+            } catch (IllegalArgumentException e) {
+                throw malformed("details");
+            }
         }
         List<byte[]> results = new ArrayList<>();
         for (JsonNode result : receipt.path("results")) {

@@ -108,7 +108,7 @@ final class ReceiptTree {
             out.put("ok", false)
                     .put("operation", failed.operation())
                     .put("code", failed.code())
-                    .put("message", failed.message());
+                    .put("details", hex(failed.details()));
         }
         out.put("index", execution.index());
         out.set("siblings", hashes(execution.siblings()));
@@ -239,7 +239,7 @@ final class ReceiptTree {
         }
         return ok.booleanValue()
                 ? new Receipt.Ok(id, list(node, "results", 65_535, result -> bytes(string(result, "results"))))
-                : new Receipt.Failed(id, integer(node, "operation"), text(node, "code"), text(node, "message"));
+                : new Receipt.Failed(id, integer(node, "operation"), text(node, "code"), bytes(text(node, "details")));
     }
 
     private static BlockHeader readHeader(JsonNode node) {

@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.ledger.Failure;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.instances.Instance;
 import io.quorate.ledger.values.StoredValue;
@@ -47,7 +48,7 @@ public final class Statement {
         out.put("kind", "transaction").put("name", receipt.transaction().toString());
         out.put("ok", receipt instanceof Receipt.Ok);
         if (receipt instanceof Receipt.Failed failed) {
-            out.put("code", failed.code()).put("message", failed.message());
+            out.put("code", failed.code()).put("message", Failure.messageOf(failed));
         }
         return out;
     }
@@ -83,7 +84,7 @@ public final class Statement {
         Receipt receipt = ((ChainReceipt.Execution) claim).receipt();
         if (receipt instanceof Receipt.Failed failed) {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
-                    + failed.operation() + ": " + Quoted.of(failed.message()) + ")";
+                    + failed.operation() + ": " + Quoted.of(Failure.messageOf(failed)) + ")";
         }
         return "transaction " + receipt.transaction() + " was executed and succeeded";
     }

@@ -97,11 +97,11 @@ class QuorateClientTest {
     void aPendingTransactionCanBeAwaited() throws Exception {
         TransactionId id = transaction().id();
         answers("{\"id\":\"" + id + "\",\"height\":9,\"receipt\":"
-                + "{\"ok\":false,\"operation\":1,\"code\":\"NOT_FOUND\",\"message\":\"no such key\"}}");
+                + "{\"ok\":false,\"operation\":1,\"code\":\"NOT_FOUND\",\"details\":\"02\"}}");
 
         assertThat(client().await(id, Duration.ofSeconds(20)))
-                .isEqualTo(
-                        new Submission.Final(id, new Height(9), new Receipt.Failed(id, 1, "NOT_FOUND", "no such key")));
+                .isEqualTo(new Submission.Final(
+                        id, new Height(9), new Receipt.Failed(id, 1, "NOT_FOUND", new byte[] {2})));
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.wait");
         assertThat(calls.get(0).path("params").path("id").asText()).isEqualTo(id.toString());
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);

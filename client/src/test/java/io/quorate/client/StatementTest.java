@@ -16,7 +16,6 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VotingPower;
@@ -47,11 +46,6 @@ class StatementTest {
     private static String valued(String key, byte[] value) {
         StoredValue stored = new StoredValue(Bytes.of(value), OWNER, Height.ZERO);
         return statement(new ChainReceipt.Entry("key", key, Optional.of(stored.toBytes()), proof()));
-    }
-
-    private static String failed(String message) {
-        Receipt receipt = new Receipt.Failed(new TransactionId(Hash.ZERO), 0, "NOT_OWNER", message);
-        return statement(new ChainReceipt.Execution(receipt, 0, List.of()));
     }
 
     private static SparseMerkleProof proof() {
@@ -156,12 +150,11 @@ class StatementTest {
         for (int i = 0; i < 20_000; i++) {
             String first = random(random);
             String second = random(random);
-            int kind = random.nextInt(4);
+            int kind = random.nextInt(3);
             String statement = switch (kind) {
                 case 0 -> absent("decision", first);
                 case 1 -> absent("key", first);
-                case 2 -> valued(first, second.getBytes(StandardCharsets.UTF_8));
-                default -> failed(first);
+                default -> valued(first, second.getBytes(StandardCharsets.UTF_8));
             };
             List<Object> fact = kind == 2 ? List.of(kind, first, second) : List.of(kind, first);
             List<Object> other = factsByStatement.putIfAbsent(statement, fact);

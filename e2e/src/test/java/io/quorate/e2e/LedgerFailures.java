@@ -340,8 +340,14 @@ final class LedgerFailures {
             case TOO_MANY_KEYS -> fails(code, sender, many(LedgerByCurl.KEYS + 1, name -> put(name, "a")));
             case STATE_QUOTA_EXCEEDED ->
                 fails(code, sender, many(2, name -> put(name, "x".repeat(LedgerByCurl.BYTES / 2))));
-            case JAILED_FOR_GOOD, JAILED, NO_STAKE, ALREADY_GRANTED, ALREADY_PUNISHED, LINE_FULL, EVIDENCE_TOO_OLD ->
-                throw new IllegalStateException(code + " has a test of its own");
+            case JAILED_FOR_GOOD,
+                    JAILED,
+                    NO_STAKE,
+                    ALREADY_GRANTED,
+                    ALREADY_PUNISHED,
+                    LINE_FULL,
+                    EVIDENCE_TOO_OLD,
+                    WORK_LIMIT_EXCEEDED -> throw new IllegalStateException(code + " has a test of its own");
         }
     }
 

@@ -709,6 +709,7 @@ class LedgerTableTest {
                 "ALREADY_GRANTED",
                 "ALREADY_PUNISHED",
                 "LINE_FULL",
+                "WORK_LIMIT_EXCEEDED",
                 "EVIDENCE_TOO_OLD"
             })
     void code(FailureCode code) throws Exception {

@@ -156,7 +156,7 @@ class LyingNodeTest {
                     .put("ok", false)
                     .put("operation", 0)
                     .put("code", "NOT_OWNER")
-                    .put("message", "not yours");
+                    .put("details", "02");
             return result;
         });
         String key = name("key");
@@ -225,7 +225,7 @@ class LyingNodeTest {
                     .put("ok", false)
                     .put("operation", 0)
                     .put("code", "NOT_OWNER")
-                    .put("message", "not yours");
+                    .put("details", "02");
             return result;
         });
         forgeries.put("the height", result -> {

@@ -2,6 +2,7 @@ package io.quorate.ledger;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.validators.ActivationQueue;
 import io.quorate.ledger.validators.ConsensusKeys;
@@ -49,18 +50,16 @@ final class EvidenceRules {
         Epoch epoch = evidence.round().epoch();
         Optional<ValidatorSet> found = PastSets.find(state, time, epoch);
         if (epoch.isAfter(PastSets.of(state).current())) {
-            throw FailureCode.FUTURE_EVIDENCE.because("epoch " + epoch + " has not begun");
+            throw FailureReason.FUTURE_EVIDENCE.refusal(Detail.of(epoch.number()));
         }
-        ValidatorSet set = found.orElseThrow(
-                () -> FailureCode.EVIDENCE_TOO_OLD.because("the evidence window has passed epoch " + epoch));
+        ValidatorSet set = found.orElseThrow(() -> FailureReason.EVIDENCE_TOO_OLD.refusal(Detail.of(epoch.number())));
         for (ValidatorIndex accused : evidence.accused()) {
             if (!set.contains(accused)) {
-                throw FailureCode.INVALID_EVIDENCE.because(
-                        "there is no validator " + accused + " in the set of epoch " + epoch);
+                throw FailureReason.UNKNOWN_ACCUSED.refusal(Detail.of(accused.number()), Detail.of(epoch.number()));
             }
         }
         if (isPunished(state, evidence, set)) {
-            throw FailureCode.ALREADY_PUNISHED.because("the fault is punished already");
+            throw FailureReason.ALREADY_PUNISHED.refusal();
         }
         return set;
     }
@@ -88,8 +87,7 @@ final class EvidenceRules {
                 .verifier()
                 .evidence(evidence, EpochSets.of(evidence.round().epoch(), set));
         if (verdict instanceof Verdict.Rejected<Evidence>) {
-            // The verdict's own reason is for logs and may be reworded. This message is part of the receipt.
-            throw FailureCode.INVALID_EVIDENCE.because("the evidence does not prove what it says");
+            throw FailureReason.INVALID_EVIDENCE.refusal();
         }
         return new Punishment(context, evidence, set, new ArrayList<>()).run();
     }

@@ -8,10 +8,7 @@ package io.quorate.ledger;
  * earlier operation would fail, too. The operations are then applied in order, and the first failure ends the
  * transaction.
  *
- * <p>The message is consensus data like the code: both are in the receipt, and block headers commit to the receipts. A
- * message therefore consists of fixed text and of numbers, ids and keys from the operation or the state, never of text
- * from a library or the JVM. Changing a message is a rule change that all nodes must make at the same height. The test
- * resource {@code refusals.txt} lists all messages.
+ * <p>{@link FailureReason} has the cases of each code, and their details.
  */
 public enum FailureCode {
     /** The operation's bytes are not an operation, or a part of it is outside its limits. */
@@ -109,10 +106,7 @@ public enum FailureCode {
     /** The sender owns the maximum number of keys in the store. */
     TOO_MANY_KEYS,
     /** The sender's entries would exceed the maximum number of bytes of state. */
-    STATE_QUOTA_EXCEEDED;
-
-    /** The exception that refuses an operation for this reason. */
-    RefusedException because(String message) {
-        return new RefusedException(this, message);
-    }
+    STATE_QUOTA_EXCEEDED,
+    /** The transaction needs more work than its limit. It ends at once, before any check that is still to come. */
+    WORK_LIMIT_EXCEEDED
 }

@@ -1,6 +1,7 @@
 package io.quorate.ledger;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.GrantStake;
 import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.validators.ActivationQueue;
@@ -45,26 +46,25 @@ final class GrantRules {
 
     private static void check(OperationContext context, GrantStake operation, Grant grant) {
         if (seat(context, context.sender()).isEmpty()) {
-            throw FailureCode.NOT_A_VALIDATOR.because("only validators of the current set grant stake");
+            throw FailureReason.NOT_IN_VALIDATOR_SET.refusal();
         }
         boolean banned = ValidatorAccount.find(context.state(), operation.account())
                 .filter(account -> account.status() == ValidatorStatus.JAILED_FOR_GOOD)
                 .isPresent();
         if (banned) {
-            throw FailureCode.JAILED_FOR_GOOD.because("the account is jailed for good");
+            throw FailureReason.GRANTEE_JAILED_FOR_GOOD.refusal();
         }
         if (!grant.account().equals(operation.account()) || !grant.amount().equals(operation.amount())) {
-            throw FailureCode.GRANT_MISMATCH.because(
-                    "the grant of this id is of " + grant.amount() + " to " + grant.account());
+            throw FailureReason.GRANT_MISMATCH.refusal(Detail.of(grant.amount().units()), Detail.of(grant.account()));
         }
         if (grant.executed()) {
-            throw FailureCode.ALREADY_GRANTED.because("the grant is executed");
+            throw FailureReason.ALREADY_GRANTED.refusal();
         }
         if (grant.signers().contains(context.sender())) {
-            throw FailureCode.ALREADY_SIGNED.because("the sender has signed the grant");
+            throw FailureReason.ALREADY_SIGNED.refusal();
         }
         if (!StakeTotals.of(context.state()).hasRoomFor(operation.amount())) {
-            throw FailureCode.STAKE_LIMIT.because("all stake together would be above 2^61");
+            throw FailureReason.STAKE_LIMIT.refusal();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.accounts.Summary;
 import io.quorate.ledger.accounts.Usage;
@@ -16,7 +17,7 @@ final class InstanceRules {
         Optional<Instance> known = Instance.find(context.state(), id);
         if (known.isPresent()) {
             if (!known.get().key().equals(context.sender())) {
-                throw FailureCode.INSTANCE_TAKEN.because("instance " + id + " is registered by another key");
+                throw FailureReason.INSTANCE_TAKEN.refusal(Detail.of(id));
             }
             return new Result.Registered(id, context.sender(), false);
         }
@@ -28,13 +29,13 @@ final class InstanceRules {
 
     static void checkOwner(OperationContext context, String id) {
         if (!registered(context, id).key().equals(context.sender())) {
-            throw FailureCode.NOT_OWNER.because("instance " + id + " is registered by another key");
+            throw FailureReason.NOT_INSTANCE_OWNER.refusal(Detail.of(id));
         }
     }
 
     /** The instance of an id, which must be registered. */
     static Instance registered(OperationContext context, String id) {
         return Instance.find(context.state(), id)
-                .orElseThrow(() -> FailureCode.NOT_REGISTERED.because("instance " + id + " is not registered"));
+                .orElseThrow(() -> FailureReason.NOT_REGISTERED.refusal(Detail.of(id)));
     }
 }

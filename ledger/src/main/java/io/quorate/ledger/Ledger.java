@@ -365,7 +365,8 @@ public final class Ledger implements Application {
             EvidenceRules.check(state, time, evidence);
             return Optional.empty();
         } catch (RefusedException e) {
-            return Optional.of(new Refusal(e.code().name(), e.reason()));
+            return Optional.of(
+                    new Refusal(e.failure().reason().code().name(), e.failure().message()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.OpenDecision;
 import io.quorate.ledger.Operation.PruneDecision;
 import io.quorate.ledger.accounts.Summary;
@@ -50,11 +51,11 @@ final class OpeningRules {
 
     private static RefusedException taken(OperationContext context, OpenDecision operation, Decision known) {
         if (!known.rules().agreesWith(operation.rules())) {
-            return FailureCode.RULES_MISMATCH.because("there is a decision on this topic already, with other rules");
+            return FailureReason.OTHER_RULES.refusal();
         }
         return known.status(context.block().time()).isClosed()
-                ? FailureCode.DECISION_CLOSED.because("there was a decision on this topic, and it is closed")
-                : FailureCode.ALREADY_OPENED.because("there is such a decision on this topic already");
+                ? FailureReason.TOPIC_CLOSED.refusal()
+                : FailureReason.ALREADY_OPENED.refusal();
     }
 
     private static void check(OperationContext context, DecisionRules rules, List<Elector> electors) {
@@ -62,18 +63,16 @@ final class OpeningRules {
                 ? Optional.of(secret.commits())
                 : rules.ballot().end();
         if (deadline.filter(time -> !time.isAfter(context.block().time())).isPresent()) {
-            throw FailureCode.DEADLINE_PASSED.because("the first deadline is not after the time of the block");
+            throw FailureReason.DEADLINE_PASSED.refusal();
         }
         BigInteger weight = electors.stream()
                 .map(elector -> BigInteger.valueOf(elector.weight()))
                 .reduce(BigInteger.ZERO, BigInteger::add);
         if (!electors.isEmpty() && weight.signum() == 0) {
-            throw FailureCode.NO_WEIGHT.because("the votes of all the instances listed weigh nothing");
+            throw FailureReason.NO_WEIGHT.refusal();
         }
         if (weight.compareTo(BigInteger.valueOf(Rules.MAX_WEIGHT)) > 0) {
-            throw FailureCode.WEIGHT_LIMIT.because(
-                    "the instances listed weigh more than 2^62 together: an account counts"
-                            + " once for each of its instances");
+            throw FailureReason.WEIGHT_LIMIT.refusal();
         }
     }
 
@@ -104,20 +103,19 @@ final class OpeningRules {
     static Result prune(OperationContext context, PruneDecision operation) {
         Decision decision = decision(context, operation.decision());
         if (!decision.opening().opener().equals(context.sender())) {
-            throw FailureCode.NOT_OWNER.because("the decision was opened by another sender");
+            throw FailureReason.NOT_OPENER.refusal();
         }
         if (decision.pruned()) {
-            throw FailureCode.ALREADY_PRUNED.because("the decision's votes are dropped already");
+            throw FailureReason.ALREADY_PRUNED.refusal();
         }
         BlockTime now = context.block().time();
         Optional<BlockTime> from = decision.closedFrom(now)
                 .map(closed -> closed.plus(context.rules().limits().retention()));
         if (from.isEmpty()) {
-            throw FailureCode.TOO_EARLY.because("the decision is not closed yet");
+            throw FailureReason.DECISION_STILL_OPEN.refusal();
         }
         if (from.get().isAfter(now)) {
-            throw FailureCode.TOO_EARLY.because(
-                    "the votes are kept until block time " + from.get().millis());
+            throw FailureReason.VOTES_RETAINED.refusal(Detail.of(from.get().millis()));
         }
         Decision closed = decision;
         if (decision.closing().isEmpty()) {
@@ -131,7 +129,6 @@ final class OpeningRules {
 
     /** The decision on a topic, which must have one. */
     static Decision decision(OperationContext context, String topic) {
-        return Decisions.find(context.state(), topic)
-                .orElseThrow(() -> FailureCode.NO_SUCH_DECISION.because("there is no decision on this topic"));
+        return Decisions.find(context.state(), topic).orElseThrow(() -> FailureReason.NO_SUCH_DECISION.refusal());
     }
 }

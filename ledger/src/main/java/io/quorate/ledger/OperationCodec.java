@@ -129,10 +129,6 @@ final class OperationCodec {
         return operation;
     }
 
-    /**
-     * Decodes evidence. Replaces the library's error message, which may change between versions, since the message
-     * becomes part of the receipt.
-     */
     private static Evidence evidence(byte[] bytes) {
         try {
             Evidence evidence = StoredForms.evidence(bytes);

@@ -1,6 +1,7 @@
 package io.quorate.ledger;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.accounts.Summary;
 import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.state.Overlay;
@@ -40,22 +41,18 @@ record OperationContext(
         Usage now = Usage.of(state, sender()).plus(more);
         // ledger.md, Decisions: genesis bounds, per sender
         if (more.instances() > 0 && now.instances() > limits.instances()) {
-            throw over(FailureCode.TOO_MANY_INSTANCES, limits.instances() + " instances");
+            throw FailureReason.TOO_MANY_INSTANCES.refusal(Detail.of(limits.instances()));
         }
         if (more.openDecisions() > 0 && now.openDecisions() > limits.openDecisions()) {
-            throw over(FailureCode.TOO_MANY_OPEN_DECISIONS, limits.openDecisions() + " open decisions");
+            throw FailureReason.TOO_MANY_OPEN_DECISIONS.refusal(Detail.of(limits.openDecisions()));
         }
         if (more.keys() > 0 && now.keys() > limits.keys()) {
-            throw over(FailureCode.TOO_MANY_KEYS, limits.keys() + " keys");
+            throw FailureReason.TOO_MANY_KEYS.refusal(Detail.of(limits.keys()));
         }
         if (more.bytes() > 0 && now.bytes() > limits.bytes()) {
-            throw over(FailureCode.STATE_QUOTA_EXCEEDED, limits.bytes() + " bytes of state");
+            throw FailureReason.STATE_QUOTA_EXCEEDED.refusal(Detail.of(limits.bytes()));
         }
         now.store(state, sender());
-    }
-
-    private static RefusedException over(FailureCode code, String what) {
-        return code.because("a sender may hold at most " + what);
     }
 
     void release(PublicKey holder, Usage negative) {

@@ -1,22 +1,18 @@
 package io.quorate.ledger;
 
 /**
- * An operation was refused, and with it its transaction: see {@link FailureCode#because}. Has no stack trace, because
+ * An operation was refused, and with it its transaction: see {@link FailureReason#refusal}. Has no stack trace, because
  * any sender can cause it at will.
  */
 final class RefusedException extends RuntimeException {
-    private final FailureCode code;
+    private final transient Failure failure;
 
-    RefusedException(FailureCode code, String message) {
-        super(message, null, false, false);
-        this.code = code;
+    RefusedException(Failure failure) {
+        super(failure.reason().name(), null, false, false);
+        this.failure = failure;
     }
 
-    FailureCode code() {
-        return code;
-    }
-
-    String reason() {
-        return String.valueOf(getMessage());
+    Failure failure() {
+        return failure;
     }
 }

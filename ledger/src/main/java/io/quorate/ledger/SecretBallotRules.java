@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.RevealBallot;
 import io.quorate.ledger.accounts.Usage;
@@ -73,7 +74,7 @@ final class SecretBallotRules {
         InstanceRules.checkOwner(context, instance);
         Decision decision = OpeningRules.decision(context, topic);
         if (!decision.rules().isSecret()) {
-            throw FailureCode.RULES_MISMATCH.because("the ballot is open: cast the vote");
+            throw FailureReason.BALLOT_IS_OPEN.refusal();
         }
         VoteRules.checkTakesVotes(context, decision);
         return decision;
@@ -82,40 +83,37 @@ final class SecretBallotRules {
     private static void checkCommit(OperationContext context, CommitBallot commit, Decision decision) {
         // ledger.md, Secret ballots: commits are taken until the commit deadline
         if (decision.status(context.block().time()) != Status.COMMITTING) {
-            throw FailureCode.TOO_LATE.because("the deadline of commits has passed");
+            throw FailureReason.TOO_LATE.refusal();
         }
         VoteRules.checkListed(context, decision, commit.instanceId());
         if (Decisions.numberOf(context.state(), commit.decision(), commit.instanceId())
                 .isPresent()) {
-            throw FailureCode.ALREADY_VOTED.because(
-                    "instance " + commit.instanceId() + " has committed itself already");
+            throw FailureReason.ALREADY_COMMITTED.refusal(Detail.of(commit.instanceId()));
         }
         // ledger.md, Secret ballots: an open electorate is the first N to commit
         int total = decision.rules().totalInstances();
         if (decision.count().ballots() >= total) {
-            throw FailureCode.ELECTORATE_FULL.because("the first " + total + " have committed themselves already");
+            throw FailureReason.ELECTORATE_FULL.refusal(Detail.of(total));
         }
     }
 
     /** Returns the number of the commitment that is revealed. */
     private static int checkReveal(OperationContext context, RevealBallot reveal, Decision decision) {
         if (decision.status(context.block().time()) != Status.REVEALING) {
-            throw FailureCode.TOO_EARLY.because("votes are revealed from the deadline of commits on");
+            throw FailureReason.REVEAL_TOO_EARLY.refusal();
         }
-        String instance = "instance " + reveal.instanceId();
         int number = Decisions.numberOf(context.state(), reveal.decision(), reveal.instanceId())
-                .orElseThrow(() -> FailureCode.NO_COMMITMENT.because(instance + " did not commit itself"));
+                .orElseThrow(() -> FailureReason.NO_COMMITMENT.refusal(Detail.of(reveal.instanceId())));
         SealedBallot ballot = Decisions.sealedBallot(context.state(), reveal.decision(), number);
         if (ballot.reveal().isPresent()) {
-            throw FailureCode.ALREADY_VOTED.because(instance + " has revealed its vote already");
+            throw FailureReason.ALREADY_REVEALED.refusal(Detail.of(reveal.instanceId()));
         }
         // chain-restart.md, What a restart keeps: a commitment from before the restart names the old chain
         if (Stream.concat(Stream.of(context.rules().chain()), context.rules().oldChain().stream())
                 .map(chain ->
                         Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce()))
                 .noneMatch(ballot.commitment()::equals)) {
-            throw FailureCode.INVALID_REVEAL.because(
-                    "the value and the nonce are not what " + instance + " committed itself to");
+            throw FailureReason.INVALID_REVEAL.refusal(Detail.of(reveal.instanceId()));
         }
         return number;
     }

@@ -2,6 +2,7 @@ package io.quorate.ledger;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.Join;
 import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.validators.ActivationQueue;
@@ -20,27 +21,27 @@ final class StakingRules {
 
     static Result join(OperationContext context, Join join) {
         ValidatorAccount account = ValidatorAccount.find(context.state(), context.sender())
-                .orElseThrow(() -> FailureCode.NOT_A_VALIDATOR.because("the sender's account has no stake"));
+                .orElseThrow(() -> FailureReason.NO_STAKE_ACCOUNT.refusal());
         switch (account.status()) {
             case JAILED_FOR_GOOD -> throw banned();
             case JAILED -> throw jailed();
             case JOINING, LEAVING, UNJAILING -> throw pending();
-            case ACTIVE -> throw FailureCode.ALREADY_A_VALIDATOR.because("the sender is a validator");
+            case ACTIVE -> throw FailureReason.ALREADY_A_VALIDATOR.refusal();
             case OUT -> checkMayEnter(context, account);
         }
         // validators.md, Change: a key serves one validator, ever
         PublicKey key = join.consensusKey();
         Optional<PublicKey> owner = ConsensusKeys.owner(context.state(), key);
         if (owner.filter(other -> !other.equals(account.account())).isPresent()) {
-            throw FailureCode.KEY_TAKEN.because("the consensus key serves another validator, or served one");
+            throw FailureReason.KEY_TAKEN.refusal();
         }
         SignatureScheme votes = context.rules().votes();
         if (!votes.isCanonicalKey(key)) {
-            throw FailureCode.INVALID_KEY.because("the consensus key is no valid key of " + votes.id());
+            throw FailureReason.INVALID_KEY.refusal();
         }
         byte[] statement = KeyProofs.join(context.rules().chain(), account.account(), key);
         if (!votes.verify(key, statement, join.proof())) {
-            throw FailureCode.INVALID_PROOF.because("the consensus key did not sign to serve this account");
+            throw FailureReason.INVALID_JOIN_PROOF.refusal();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
         return wait(context, account.named(join.name(), key), ValidatorStatus.JOINING);
@@ -52,7 +53,7 @@ final class StakingRules {
             case JAILED_FOR_GOOD -> throw banned();
             case JAILED -> throw jailed();
             case JOINING, LEAVING, UNJAILING -> throw pending();
-            case OUT -> throw FailureCode.NOT_A_VALIDATOR.because("the sender has left");
+            case OUT -> throw FailureReason.VALIDATOR_LEFT.refusal();
             case ACTIVE -> {}
         }
         return wait(context, account, ValidatorStatus.LEAVING);
@@ -63,10 +64,10 @@ final class StakingRules {
         switch (account.status()) {
             case JAILED_FOR_GOOD -> throw banned();
             case JOINING, LEAVING, UNJAILING -> throw pending();
-            case OUT, ACTIVE -> throw FailureCode.NOT_JAILED.because("the sender is not jailed");
+            case OUT, ACTIVE -> throw FailureReason.NOT_JAILED.refusal();
             case JAILED -> {
                 if (!context.block().epoch().isAfter(account.jailed())) {
-                    throw FailureCode.TOO_EARLY.because("the sender was jailed in this epoch: wait for the next one");
+                    throw FailureReason.UNJAIL_TOO_EARLY.refusal();
                 }
                 checkMayEnter(context, account);
             }
@@ -81,19 +82,19 @@ final class StakingRules {
         }
         Keys keys = account.keys().orElseThrow();
         if (keys.next().isPresent()) {
-            throw FailureCode.CHANGE_PENDING.because("the sender's key is about to be replaced");
+            throw FailureReason.ROTATION_PENDING.refusal();
         }
         PublicKey key = rotate.newKey();
         if (ConsensusKeys.owner(context.state(), key).isPresent()) {
-            throw FailureCode.KEY_TAKEN.because("the new key serves a validator, or served one");
+            throw FailureReason.NEW_KEY_TAKEN.refusal();
         }
         SignatureScheme votes = context.rules().votes();
         if (!votes.isCanonicalKey(key)) {
-            throw FailureCode.INVALID_KEY.because("the new key is no valid key of " + votes.id());
+            throw FailureReason.INVALID_NEW_KEY.refusal();
         }
         byte[] statement = KeyProofs.rotation(context.rules().chain(), account.account(), keys.current(), key);
         if (!votes.verify(keys.current(), statement, rotate.byOld()) || !votes.verify(key, statement, rotate.byNew())) {
-            throw FailureCode.INVALID_PROOF.because("the old key and the new one did not both sign the rotation");
+            throw FailureReason.INVALID_ROTATION_PROOF.refusal();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
         // validators.md, Change: with the next set, so rotation is never equivocation
@@ -105,7 +106,7 @@ final class StakingRules {
     private static ValidatorAccount validator(OperationContext context) {
         return ValidatorAccount.find(context.state(), context.sender())
                 .filter(found -> found.keys().isPresent())
-                .orElseThrow(() -> FailureCode.NOT_A_VALIDATOR.because("the sender is no validator"));
+                .orElseThrow(() -> FailureReason.NOT_A_VALIDATOR.refusal());
     }
 
     private static Result wait(OperationContext context, ValidatorAccount account, ValidatorStatus status) {
@@ -116,23 +117,23 @@ final class StakingRules {
 
     private static void checkMayEnter(OperationContext context, ValidatorAccount account) {
         if (account.stake().units() < 1) {
-            throw FailureCode.NO_STAKE.because("the sender has no stake left");
+            throw FailureReason.NO_STAKE.refusal();
         }
         if (ActivationQueue.of(context.state()).isFull()) {
-            throw FailureCode.LINE_FULL.because(ActivationQueue.LIMIT + " wait already: try again in the next epoch");
+            throw FailureReason.LINE_FULL.refusal(Detail.of(ActivationQueue.LIMIT));
         }
     }
 
     // validators.md, Change: a jailing binds the stake's account
     private static RefusedException banned() {
-        return FailureCode.JAILED_FOR_GOOD.because("the sender equivocated and is jailed for good");
+        return FailureReason.SENDER_JAILED_FOR_GOOD.refusal();
     }
 
     private static RefusedException jailed() {
-        return FailureCode.JAILED.because("the sender is jailed: it may ask to be let in again (Unjail)");
+        return FailureReason.JAILED.refusal();
     }
 
     private static RefusedException pending() {
-        return FailureCode.CHANGE_PENDING.because("the sender waits in line for the end of the epoch");
+        return FailureReason.ACTIVATION_PENDING.refusal();
     }
 }

@@ -9,8 +9,7 @@ final class Texts {
     /** Length of an account's key, in bytes. */
     static final int ACCOUNT_BYTES = 32;
 
-    /** Receipts hold this text, so it does not change to mention addresses. */
-    static final String NO_ACCOUNT = "an account's key has " + ACCOUNT_BYTES + " bytes";
+    static final String NO_ACCOUNT = "an account is a key of " + ACCOUNT_BYTES + " bytes, or an address";
 
     private Texts() {}
 

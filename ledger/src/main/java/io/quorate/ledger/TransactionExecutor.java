@@ -34,20 +34,20 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
             try {
                 operations.add(decode(bytes));
             } catch (IllegalArgumentException e) {
-                return malformed(transaction, operations.size(), String.valueOf(e.getMessage()));
+                return FailureReason.MALFORMED_OPERATION.with().toReceipt(transaction.id(), operations.size());
             }
         }
         for (int at = 0; operations.size() > 1 && at < operations.size(); at++) {
             if (operations.get(at) instanceof SubmitEvidence) {
                 // Verifying evidence costs as much as verifying a transaction's signature, so a transaction may contain
                 // only one.
-                return malformed(transaction, at, "evidence is alone in its transaction");
+                return FailureReason.EVIDENCE_NOT_ALONE.with().toReceipt(transaction.id(), at);
             }
         }
         return apply(transaction, operations);
     }
 
-    /** An address of a scheme that the chain lacks is as malformed as it was before there were addresses. */
+    /** An address of a scheme that the chain lacks is malformed. */
     private Operation decode(byte[] bytes) {
         Operation operation = Operation.decode(bytes);
         if (operation instanceof GrantStake grant
@@ -56,10 +56,6 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
             throw new IllegalArgumentException(Texts.NO_ACCOUNT);
         }
         return operation;
-    }
-
-    private static Receipt malformed(Transaction transaction, int operation, String message) {
-        return new Receipt.Failed(transaction.id(), operation, FailureCode.MALFORMED_OPERATION.name(), message);
     }
 
     private Receipt apply(Transaction transaction, List<Operation> operations) {
@@ -71,7 +67,7 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
                 results.add(apply(context, operation).encode());
             }
         } catch (RefusedException e) {
-            return new Receipt.Failed(transaction.id(), results.size(), e.code().name(), e.reason());
+            return e.failure().toReceipt(transaction.id(), results.size());
         }
         context.state().applyTo(state);
         events.addAll(context.events());

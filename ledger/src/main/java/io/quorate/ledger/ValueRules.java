@@ -39,8 +39,8 @@ final class ValueRules {
 
     static Result delete(OperationContext context, DeleteValue operation) {
         String key = operation.key();
-        StoredValue stored = StoredValue.find(context.state(), key)
-                .orElseThrow(() -> FailureCode.NO_SUCH_KEY.because("the key has no value"));
+        StoredValue stored =
+                StoredValue.find(context.state(), key).orElseThrow(() -> FailureReason.NO_SUCH_KEY.refusal());
         if (!stored.owner().equals(context.sender())) {
             throw notOwner();
         }
@@ -60,12 +60,11 @@ final class ValueRules {
     }
 
     private static RefusedException notOwner() {
-        return FailureCode.NOT_OWNER.because("the key belongs to the sender that first wrote it");
+        return FailureReason.NOT_KEY_OWNER.refusal();
     }
 
     private static RefusedException mismatch(Optional<Bytes> found) {
-        return FailureCode.VALUE_MISMATCH.because(
-                found.isPresent() ? "the key has another value than expected" : "the key has no value");
+        return (found.isPresent() ? FailureReason.OTHER_VALUE : FailureReason.VALUE_ABSENT).refusal();
     }
 
     private static long keyBytes(String key) {

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.decisions.Ballot;
@@ -7,7 +8,6 @@ import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.ledger.decisions.Electorate;
-import io.quorate.ledger.decisions.Rules;
 import java.util.Optional;
 
 /**
@@ -54,8 +54,7 @@ final class VoteRules {
     private static void check(OperationContext context, CastVote vote, Optional<Decision> decision) {
         InstanceRules.checkOwner(context, vote.instanceId());
         vote.totalInstances().filter(total -> !Electorate.isSize(total)).ifPresent(total -> {
-            throw FailureCode.INVALID_TOTAL.because(
-                    "totalInstances is from 1 to " + Rules.MAX_TOTAL + ", not " + total);
+            throw FailureReason.INVALID_TOTAL.refusal(Detail.of(total));
         });
         decision.ifPresent(opened -> checkOpened(context, vote, opened));
     }
@@ -64,29 +63,28 @@ final class VoteRules {
         // ledger.md, Decisions: a later, different total fails; an omitted one agrees with what is fixed
         int fixed = decision.rules().totalInstances();
         if (vote.totalInstances().filter(total -> total != fixed).isPresent()) {
-            throw FailureCode.RULES_MISMATCH.because("totalInstances was fixed at " + fixed);
+            throw FailureReason.OTHER_TOTAL.refusal(Detail.of(fixed));
         }
         if (decision.rules().isSecret()) {
-            throw FailureCode.RULES_MISMATCH.because("the ballot is secret: commit first, and reveal later");
+            throw FailureReason.BALLOT_IS_SECRET.refusal();
         }
         checkTakesVotes(context, decision);
         checkListed(context, decision, vote.instanceId());
         if (Decisions.numberOf(context.state(), vote.decision(), vote.instanceId())
                 .isPresent()) {
-            throw FailureCode.ALREADY_VOTED.because("instance " + vote.instanceId() + " has voted on this decision");
+            throw FailureReason.ALREADY_VOTED.refusal(Detail.of(vote.instanceId()));
         }
     }
 
     static void checkTakesVotes(OperationContext context, Decision decision) {
         if (decision.status(context.block().time()).isClosed()) {
-            throw FailureCode.DECISION_CLOSED.because("the decision is closed and takes no more votes");
+            throw FailureReason.DECISION_CLOSED.refusal();
         }
     }
 
     static void checkListed(OperationContext context, Decision decision, String instance) {
         if (Decisions.weightOf(context.state(), decision, instance).isEmpty()) {
-            throw FailureCode.NOT_IN_ELECTORATE.because(
-                    "instance " + instance + " is not on the decision's list of electors");
+            throw FailureReason.NOT_IN_ELECTORATE.refusal(Detail.of(instance));
         }
     }
 

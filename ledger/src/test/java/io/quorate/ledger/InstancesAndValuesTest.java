@@ -120,7 +120,7 @@ class InstancesAndValuesTest {
         assertThat(receipt).isInstanceOfSatisfying(Receipt.Failed.class, failed -> {
             assertThat(failed.operation()).isEqualTo(2);
             assertThat(failed.code()).isEqualTo("MALFORMED_OPERATION");
-            assertThat(failed.message()).contains("tag 99");
+            assertThat(Failure.of(failed).details()).isEmpty();
         });
     }
 

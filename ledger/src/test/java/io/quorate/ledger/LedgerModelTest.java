@@ -59,6 +59,7 @@ class LedgerModelTest {
         Set<FailureCode> others = EnumSet.allOf(FailureCode.class);
         others.removeAll(EnumSet.range(FailureCode.NOT_A_VALIDATOR, FailureCode.INVALID_EVIDENCE));
         others.remove(FailureCode.MALFORMED_OPERATION);
+        others.remove(FailureCode.WORK_LIMIT_EXCEEDED);
         assertThat(failures).containsOnlyKeys(others);
         assertThat(ends).containsOnlyKeys(Status.values());
     }

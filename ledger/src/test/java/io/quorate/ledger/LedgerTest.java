@@ -59,7 +59,7 @@ class LedgerTest {
 
         assertThat(MerkleTree.root(receipts.stream().map(Receipt::toBytes).toList())
                         .toHex())
-                .isEqualTo("2ed982254b032bdcacf6e9ea9da5f2f96799560b4a7deac8881924f9c1f2b487");
+                .isEqualTo("fdae77829936a4a9ad7a0657f2bdf8858f3ee62f23e7cc2d4dac5c7993f5575d");
         assertThat(chain.root().toHex()).isEqualTo("8411bc678686457329379630afab63aba44c486c7f4b5fb08c1128e8336d16b8");
     }
 
@@ -102,7 +102,7 @@ class LedgerTest {
 
         assertThat(MerkleTree.root(receipts.stream().map(Receipt::toBytes).toList())
                         .toHex())
-                .isEqualTo("260a1e5298362ed21e01406ce35bdfac204b132ecffbc1cb56d9dc74afba1362");
+                .isEqualTo("d7c59f249fe2094bd8eb9348853112db8cb52dd06f4efe7673b9fb70dc9be256");
         assertThat(chain.root().toHex()).isEqualTo("28d3b98a470f5e22bb6b3cea42007fceea95dcb08ce13f1f59f6749b5fc96c35");
     }
 

@@ -167,11 +167,13 @@ final class LedgerTestChain {
     }
 
     Outcome tryBlock(BlockTime at, List<Transaction> transactions) {
-        return ledger.execute(
-                state(),
-                new BlockContext(
-                        new Height(height + 1), new Epoch(1), at, genesis.validators(), new ValidatorIndex(0), false),
-                transactions);
+        return ledger.execute(state(), context(at), transactions);
+    }
+
+    /** The context of the next block. */
+    BlockContext context(BlockTime at) {
+        return new BlockContext(
+                new Height(height + 1), new Epoch(1), at, genesis.validators(), new ValidatorIndex(0), false);
     }
 
     /** Executes a block with one transaction and returns its receipt. */
@@ -192,8 +194,7 @@ final class LedgerTestChain {
     FailureCode fail(PublicKey sender, Operation... operations) {
         Receipt receipt = apply(sender, operations);
         assertThat(receipt).isInstanceOf(Receipt.Failed.class);
-        Refusals.requireKnown((Receipt.Failed) receipt);
-        return FailureCode.valueOf(((Receipt.Failed) receipt).code());
+        return Failure.of((Receipt.Failed) receipt).reason().code();
     }
 
     Ledger ledger() {

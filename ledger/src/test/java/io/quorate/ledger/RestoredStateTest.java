@@ -59,7 +59,7 @@ class RestoredStateTest {
     }
 
     /** Copies what can be proven, entry by entry, and recreates the rest. */
-    private static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {
+    static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
         long missing = StateAudit.MISSING_AT_START;
         for (StateEntry entry : provable(source)) {

@@ -251,8 +251,7 @@ final class StakingChain {
     String fail(String name, Operation... operations) {
         Receipt receipt = apply(name, operations);
         assertThat(receipt).isInstanceOf(Receipt.Failed.class);
-        Refusals.requireKnown((Receipt.Failed) receipt);
-        return ((Receipt.Failed) receipt).code();
+        return Failure.of((Receipt.Failed) receipt).reason().code().name();
     }
 
     void accuse(Evidence evidence) {

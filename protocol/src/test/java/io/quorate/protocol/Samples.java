@@ -198,7 +198,7 @@ public final class Samples {
     public Receipt receipt() {
         TransactionId id = new TransactionId(hash());
         if (random.nextBoolean()) {
-            return new Receipt.Failed(id, random.nextInt(256), "CODE_" + random.nextInt(9), "why, in words: \u00e9");
+            return new Receipt.Failed(id, random.nextInt(256), "CODE_" + random.nextInt(9), new byte[] {1, 0, -23});
         }
         return new Receipt.Ok(
                 id,

@@ -204,7 +204,7 @@ final class StoredSamples {
                 receipts.add(
                         random.nextBoolean()
                                 ? new Receipt.Ok(transaction.id(), List.of())
-                                : new Receipt.Failed(transaction.id(), 0, "no", "not today"));
+                                : new Receipt.Failed(transaction.id(), 0, "no", new byte[] {1, 2, 3}));
             }
             boolean delete = random.nextInt(10) == 0;
             TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();

@@ -82,8 +82,7 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
             case 1 -> new Electorate.Open(in.integer());
             case 2 -> listed(in);
             case 3 -> grouped(in);
-            // The message is in the receipts of failed transactions, so it does not change with the third one.
-            default -> throw new IllegalArgumentException("an electorate is tagged 1 or 2, not " + tag);
+            default -> throw new IllegalArgumentException("an electorate is tagged 1 to 3, not " + tag);
         };
     }
 

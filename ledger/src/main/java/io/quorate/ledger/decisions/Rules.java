@@ -151,8 +151,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
                         in.number(),
                         Optional.of(in.hash()),
                         Optional.of(new Groups(in.integer(), in.integer(), in.integer())));
-            // The message is in the receipts of failed transactions, so it does not change with the third one.
-            default -> throw new IllegalArgumentException("an electorate is tagged 1 or 2, not " + tag);
+            default -> throw new IllegalArgumentException("an electorate is tagged 1 to 3, not " + tag);
         };
         return new Rules(electors, QuorumKind.readFrom(in), Weighting.readFrom(in), BallotRule.readFrom(in));
     }

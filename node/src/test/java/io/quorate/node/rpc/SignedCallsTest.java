@@ -63,7 +63,7 @@ class SignedCallsTest {
             assertThat(rpc.error("tx.wait", "['" + id + "', 1]").get("code").intValue())
                     .isEqualTo(-32002);
 
-            rpc.node.seal(List.of(vote), List.of(new Receipt.Failed(vote.id(), 0, "DECISION_CLOSED", "it is decided")));
+            rpc.node.seal(List.of(vote), List.of(new Receipt.Failed(vote.id(), 0, "DECISION_CLOSED", new byte[] {1})));
 
             JsonNode later = rpc.result("tx.wait", "['" + id + "']");
             assertThat(later.path("id").textValue()).isEqualTo(id);
@@ -102,10 +102,10 @@ class SignedCallsTest {
     void theErrorForAFailedTransactionHasTheLedgersCode() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             rpc.node.behave(transaction ->
-                    new FakeNode.Fate.Sealed(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", "another owns it")));
+                    new FakeNode.Fate.Sealed(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
             JsonNode error = rpc.error("kv.put", "['k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
-            assertThat(error.get("message").textValue()).isEqualTo("another owns it");
+            assertThat(error.get("message").textValue()).isEqualTo("the key belongs to the sender that first wrote it");
             assertThat(error.at("/data/code").textValue()).isEqualTo("NOT_OWNER");
             assertThat(error.at("/data/height").intValue()).isEqualTo(1);
         }
@@ -219,7 +219,7 @@ class SignedCallsTest {
                     .submitted()
                     .forEach(transaction -> rpc.node.seal(
                             List.of(transaction),
-                            List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", "another owns it"))));
+                            List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2}))));
             held.forEach(
                     call -> assertThat(call.join().at("/error/code").intValue()).isEqualTo(-32000));
         }

@@ -571,7 +571,8 @@ class SubscriptionTest {
             }
             assertThat(socket.unread()).as("notifications before the answer").isZero();
             rpc.node.seal(
-                    List.of(transaction), List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", "another's")));
+                    List.of(transaction),
+                    List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
             assertThat(socket.answer().at("/0/result/fromHeight").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(2);

@@ -5,6 +5,7 @@ import io.quorate.crypto.merkle.MerkleTree;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -24,10 +25,42 @@ public sealed interface Receipt {
         }
     }
 
-    /** One operation failed, and nothing was changed. */
-    record Failed(TransactionId transaction, int operation, String code, String message) implements Receipt {}
+    /**
+     * One operation failed, and nothing was changed. It holds no sentence, so that wording is no part of consensus.
+     *
+     * @param operation the index of the operation, from 0
+     * @param code a stable identifier, such as {@code NOT_OWNER}
+     * @param details typed values, encoded by the application
+     */
+    @SuppressWarnings("ArrayRecordComponent") // copied, and compared by content
+    record Failed(TransactionId transaction, int operation, String code, byte[] details) implements Receipt {
+        public Failed {
+            details = details.clone();
+        }
 
-    /** Estimated memory use, in bytes. */
+        @Override
+        public byte[] details() {
+            return details.clone();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Failed that && Arrays.equals(toBytes(), that.toBytes());
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(toBytes());
+        }
+
+        @Override
+        public String toString() {
+            return "Failed[transaction=" + transaction + ", operation=" + operation + ", code=" + code + ", details="
+                    + HexFormat.of().formatHex(details) + "]";
+        }
+    }
+
+    /** Estimated memory use, in bytes. For local caches only: no rule may depend on it. */
     default long footprint() {
         if (this instanceof Ok ok) {
             return FOOTPRINT_BYTES
@@ -35,7 +68,7 @@ public sealed interface Receipt {
                             .mapToLong(result -> FOOTPRINT_BYTES / 4 + result.length)
                             .sum();
         }
-        return 2 * FOOTPRINT_BYTES + ((Failed) this).message().length();
+        return 2 * FOOTPRINT_BYTES + ((Failed) this).details.length;
     }
 
     /** The canonical form: id, then 0 and the results or 1 and the failure, every part length-prefixed, big-endian. */
@@ -56,15 +89,15 @@ public sealed interface Receipt {
         }
         Failed failed = (Failed) this;
         byte[] code = failed.code().getBytes(StandardCharsets.UTF_8);
-        byte[] message = failed.message().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(Hash.SIZE + 1 + 3 * Integer.BYTES + code.length + message.length)
+        byte[] details = failed.details;
+        return ByteBuffer.allocate(Hash.SIZE + 1 + 3 * Integer.BYTES + code.length + details.length)
                 .put(transaction().hash().toBytes())
                 .put((byte) 1)
                 .putInt(failed.operation())
                 .putInt(code.length)
                 .put(code)
-                .putInt(message.length)
-                .put(message)
+                .putInt(details.length)
+                .put(details)
                 .array();
     }
 
@@ -94,8 +127,7 @@ public sealed interface Receipt {
         } else if (tag == 1) {
             int operation = integer(in);
             String code = new String(take(in, integer(in)), StandardCharsets.UTF_8);
-            receipt =
-                    new Failed(transaction, operation, code, new String(take(in, integer(in)), StandardCharsets.UTF_8));
+            receipt = new Failed(transaction, operation, code, take(in, integer(in)));
         } else {
             throw new IllegalArgumentException("a receipt is tagged 0 or 1, not " + tag);
         }

@@ -97,7 +97,7 @@ class GoldenTest {
             Evidence.of(FINALIZATION, NULLIFICATION).orElseThrow();
     private static final List<Receipt> RECEIPTS = List.of(
             new Receipt.Ok(TRANSACTION.id(), List.of(new byte[] {1, 2}, new byte[0])),
-            new Receipt.Failed(new TransactionId(filled(0x99)), 3, "NOT_OWNER", "the key belongs to \u00fc"));
+            new Receipt.Failed(new TransactionId(filled(0x99)), 3, "NOT_OWNER", new byte[] {2}));
 
     private static final ChainReceipt ENTRY_RECEIPT = sealed(new ChainReceipt(
             Optional.of(new ChainReceipt.Checkpoint(HEADER, SET)),

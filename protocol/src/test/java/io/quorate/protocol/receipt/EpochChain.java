@@ -108,7 +108,7 @@ final class EpochChain {
             TransactionId id = new TransactionId(Sha256.hash(SmallTree.bytes("transaction " + height + "/" + i)));
             results.add(
                     i == 1
-                            ? new Receipt.Failed(id, 0, "NO_SUCH_KEY", "there is none")
+                            ? new Receipt.Failed(id, 0, "NO_SUCH_KEY", new byte[] {0})
                             : new Receipt.Ok(id, List.of(new byte[] {(byte) i})));
         }
         Block block = Block.of(

@@ -2,6 +2,7 @@ package io.quorate.node.rpc.feed;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.ledger.Failure;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.port.Application.Event;
@@ -150,7 +151,7 @@ sealed interface Topic {
             if (receipt instanceof Receipt.Failed failed) {
                 told.put("operation", failed.operation())
                         .put("code", failed.code())
-                        .put("message", failed.message());
+                        .put("message", Failure.messageOf(failed));
             }
         }
     }

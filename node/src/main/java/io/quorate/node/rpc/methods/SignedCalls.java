@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Failure;
 import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
@@ -210,7 +211,7 @@ final class SignedCalls {
         }
         Height height = done.transaction().height();
         if (done.transaction().receipt() instanceof Receipt.Failed failed) {
-            return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, failed.message())
+            return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, Failure.messageOf(failed))
                     .with("code", failed.code())
                     .with("txId", id.toString())
                     .with("height", height.number()));

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.ledger.Failure;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
@@ -75,11 +76,20 @@ final class TransactionMethods {
             Optional<Integer> operation,
 
             @Doc("the ledger's code") Optional<String> code,
+
+            @Doc("the case of the code and its values, encoded")
+            Optional<byte[]> details,
+
             @Doc("the reason in words") Optional<String> message) {
         static ReceiptView of(Receipt receipt) {
             if (receipt instanceof Receipt.Ok ok) {
                 return new ReceiptView(
-                        true, Optional.of(ok.results()), Optional.empty(), Optional.empty(), Optional.empty());
+                        true,
+                        Optional.of(ok.results()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
             }
             Receipt.Failed failed = (Receipt.Failed) receipt;
             return new ReceiptView(
@@ -87,7 +97,8 @@ final class TransactionMethods {
                     Optional.empty(),
                     Optional.of(failed.operation()),
                     Optional.of(failed.code()),
-                    Optional.of(failed.message()));
+                    Optional.of(failed.details()),
+                    Optional.of(Failure.messageOf(failed)));
         }
     }
 

@@ -2,52 +2,95 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.state.RecordWriter;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The failure messages in receipts are consensus data, word by word (ledger.md, Transactions). */
-class RefusalsTest {
+/** A receipt holds codes and typed details, and never a sentence (ledger.md, Transactions). */
+class FailureTest {
     private static final String MALFORMED = FailureCode.MALFORMED_OPERATION.name();
+    private static final TransactionId ID = new TransactionId(Hash.ZERO);
 
     @Test
-    void everyCodeHasAMessageInTheGoldenFile() {
-        List<String> codes = Refusals.all().stream()
-                .map(line -> line.split(" ", 2)[0])
-                .distinct()
-                .toList();
-        assertThat(codes)
-                .containsExactlyElementsOf(
-                        Stream.of(FailureCode.values()).map(Enum::name).toList());
-        assertThat(Refusals.all()).doesNotHaveDuplicates();
+    void everyFailureHasItsFixedEncodingAndASentence() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (FailureReason reason : FailureReason.values()) {
+            Failure failure = new Failure(
+                    reason, reason.types().stream().map(FailureTest::sample).toList());
+            Receipt.Failed receipt = failure.toReceipt(ID, 0);
+            assertThat(Failure.of(receipt)).isEqualTo(failure);
+            assertThat(failure.message()).doesNotContain("{}");
+            lines.add(reason + " " + receipt.code() + " " + HexFormat.of().formatHex(receipt.details()));
+        }
+        try (InputStream golden = FailureTest.class.getResourceAsStream("failures.txt")) {
+            assertThat(new String(golden.readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .containsExactlyElementsOf(lines);
+        }
+        assertThat(Stream.of(FailureReason.values()).map(FailureReason::code).distinct())
+                .containsExactly(FailureCode.values());
     }
 
-    /** Malformed operations cause only the messages of the golden file, and none that comes from a library. */
+    private static Failure.Detail sample(Failure.Type type) {
+        return switch (type) {
+            case NUMBER -> Failure.Detail.of(7);
+            case INSTANCE_ID -> Failure.Detail.of("a");
+            case ACCOUNT -> Failure.Detail.of(PublicKey.of(HexFormat.of().parseHex("abcd")));
+        };
+    }
+
     @Test
-    void malformedOperationsCauseOnlyKnownMessages() {
-        Set<String> said = new TreeSet<>();
-        Stream.concat(handmade(), mutated()).forEach(bytes -> {
+    void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
+        Receipt receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
+
+        assertThat(Failure.messageOf((Receipt.Failed) receipt)).isEqualTo("instance web-1 is not registered");
+        assertThat(new String(receipt.toBytes(), StandardCharsets.ISO_8859_1))
+                .endsWith("web-1")
+                .doesNotContain("instance");
+    }
+
+    @Test
+    void forgedDetailsNeverReachTheSentence() {
+        for (String details : List.of("", "09", "00000000011b", "00000000016100", "00ffffffff")) {
+            assertThat(Failure.messageOf(new Receipt.Failed(
+                            ID, 0, "NOT_REGISTERED", HexFormat.of().parseHex(details))))
+                    .isEqualTo("this version cannot decode the details of the failure");
+        }
+    }
+
+    @Test
+    void allMalformedOperationsFailAlikeWhateverTheDecoderSays() {
+        Map<String, byte[]> byMessage = new TreeMap<>();
+        Stream.concat(handmade(), mutated()).filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
                 var unused = Operation.decode(bytes);
             } catch (IllegalArgumentException e) {
-                said.add(Refusals.lineOf(MALFORMED, String.valueOf(e.getMessage())));
+                byMessage.put(String.valueOf(e.getMessage()), bytes);
             }
         });
-        said.add(MALFORMED + " evidence is alone in its transaction"); // of more than one operation
-        assertThat(said)
-                .containsExactlyInAnyOrderElementsOf(Refusals.all().stream()
-                        .filter(line -> line.startsWith(MALFORMED))
-                        .toList());
+        LedgerTestChain chain = LedgerTestChain.fresh();
+        assertThat(byMessage).hasSizeGreaterThan(40).allSatisfy((message, bytes) -> {
+            Transaction sent = chain.transactionOf(
+                    LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes));
+            assertThat(chain.block(sent)).containsExactly(new Receipt.Failed(sent.id(), 0, MALFORMED, new byte[] {0}));
+        });
     }
 
     private static Stream<byte[]> handmade() {
@@ -152,31 +195,8 @@ class RefusalsTest {
         return all.stream();
     }
 
-    /** The library that decodes evidence has its own error messages, which must not reach receipts. */
     @Test
-    void malformedEvidenceIsRefusedWithTheLedgersOwnMessage() {
-        byte[] evidence = new SubmitEvidence(StakingChain.of(1, 1).equivocation("b", new Epoch(1), 4)).encode();
-        int length = evidence.length - 5;
-        byte[] cut = new RecordWriter()
-                .octet(10)
-                .bytes(Arrays.copyOfRange(evidence, 5, 5 + length - 1))
-                .toBytes();
-        byte[] noise =
-                new RecordWriter().octet(10).bytes(new byte[] {-1, -1, -1}).toBytes();
-        for (byte[] bytes : List.of(cut, noise)) {
-            LedgerTestChain chain = LedgerTestChain.fresh();
-            Receipt receipt = chain.block(chain.transactionOf(
-                            LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes)))
-                    .get(0);
-            assertThat(receipt).isInstanceOfSatisfying(Receipt.Failed.class, failed -> {
-                assertThat(failed.code()).isEqualTo(MALFORMED);
-                assertThat(failed.message()).isEqualTo("the bytes are no evidence");
-            });
-        }
-    }
-
-    @Test
-    void evidenceBesideAnotherOperationIsRefusedWithAKnownMessage() {
+    void evidenceBesideAnotherOperationIsMalformed() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         assertThat(chain.fail(
                         LedgerTestChain.ANNA,

@@ -197,12 +197,13 @@ public final class ByzantineNode implements Network {
         MemoryDisk disk = new MemoryDisk();
         MemoryBlockStore store = new MemoryBlockStore(disk);
         TimerQueue timers = new TimerQueue(System::nanoTime);
-        CertifiedSubjects certified = new CertifiedSubjects(published::sets);
+        CertifiedSubjects certified = new CertifiedSubjects(published::position);
         VerifierPool verifierPool = new VerifierPool(
                 new Ingress(verifier, key -> false, certified),
                 inbox,
                 certified,
                 peer -> Optional.empty(),
+                network::validator,
                 transaction -> false,
                 () -> true,
                 () -> 1,

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Schedules the tasks of many senders, such as peers or clients, by fair queueing. The sender whose tasks have cost least
- * is served next, so a sender delays another by at most one task, however much it sends. Senders of one network share
+ * is served next, so a sender delays another's task by at most that task's own cost and one task, however much it
+ * sends. Senders of one network share
  * its turns, since one owner can have many of them.
  *
  * <p>The number of tasks and their bytes are limited. When the queue is full, the sender with the most in it loses its
@@ -24,7 +25,7 @@ public final class FairQueue<K> {
     private final int maxTasks;
     private final ByteBudget memory;
     private final Map<K, Backlog> senders = new HashMap<>();
-    private final Map<AddressRange, Network> networks = new HashMap<>();
+    private final Map<Object, Network> networks = new HashMap<>();
     private int tasks;
     private long bytes;
     private long virtualTime;
@@ -56,13 +57,13 @@ public final class FairQueue<K> {
     }
 
     private static final class Backlog {
-        private final AddressRange range;
+        private final Object range;
         private final Network network;
         private final Deque<Waiting> tasks = new ArrayDeque<>();
         private long bytes;
         private long finish;
 
-        Backlog(AddressRange range, Network network) {
+        Backlog(Object range, Network network) {
             this.range = range;
             this.network = network;
             network.senders++;
@@ -76,6 +77,15 @@ public final class FairQueue<K> {
      * @return whether this task was kept
      */
     public boolean add(K from, AddressRange range, Task task) {
+        return enqueue(from, range, task);
+    }
+
+    /** Adds a task of a sender that shares its turns with no other, because nobody can create such senders at will. */
+    public boolean add(K from, Task task) {
+        return enqueue(from, from, task);
+    }
+
+    private boolean enqueue(K from, Object range, Task task) {
         List<Task> victims = new ArrayList<>();
         synchronized (this) {
             Backlog own = senders.computeIfAbsent(

@@ -78,11 +78,6 @@ public final class UnverifiedMemory {
                 + Arrays.stream(Holder.values()).mapToLong(this::reserve).sum();
     }
 
-    /** Whether more than half of what the holders share is in use, so that one may soon get only its reserve. */
-    public boolean isScarce() {
-        return shared.used() > SHARED_BYTES / 2;
-    }
-
     /** The part of one holder. */
     public ByteBudget of(Holder holder) {
         return Objects.requireNonNull(parts.get(holder));

@@ -265,6 +265,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
                 .orElse(Optional.of(Origin.UNKNOWN));
     }
 
+    /** The key that a connected peer proved, if it is that of a current validator. */
+    public Optional<PublicKey> validator(PeerId peer) {
+        return peerTable.validator(peer);
+    }
+
     /** The port on which the node accepts connections. */
     public int port() {
         return connector().address().getPort();

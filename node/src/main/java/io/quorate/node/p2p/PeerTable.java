@@ -40,6 +40,12 @@ final class PeerTable {
     /** Number of strangers' connections that may wait for their peer to close them. They take descriptors, but no slots. */
     static final int MAX_CLOSING = 32;
 
+    /**
+     * Each peer has its own rate limit and its own share of the mempool, so a validator must not be many peers. The second
+     * node is one that replaces the first, or a duplicate that must be told to stop signing.
+     */
+    static final int MAX_NODES_PER_VALIDATOR = 2;
+
     private final Semaphore closing = new Semaphore(MAX_CLOSING);
     private final PeerId own;
     private final NetworkConfig config;
@@ -110,6 +116,11 @@ final class PeerTable {
         validators = Set.copyOf(keys);
     }
 
+    /** The key that a connected peer proved, if it is that of a current validator. */
+    Optional<PublicKey> validator(PeerId peer) {
+        return find(peer).flatMap(PeerConnection::validatorKey).filter(validators::contains);
+    }
+
     /** Number of connections in one direction that use a slot. */
     long slotsTaken(boolean inbound) {
         return slotHolders(inbound).count();
@@ -150,6 +161,11 @@ final class PeerTable {
         }
         if (config.reservedOnly() && !isReserved(peer)) {
             return Optional.of(new Refusal(Refusal.Cause.FULL, "only reserved nodes are taken"));
+        }
+        if (!isNamed(peer) && othersWithKey(peer, hello) >= MAX_NODES_PER_VALIDATOR) {
+            return Optional.of(new Refusal(
+                    Refusal.Cause.FULL,
+                    MAX_NODES_PER_VALIDATOR + " other nodes with this validator key are connected"));
         }
         if (!needsSlot(peer, inbound, hello)) {
             return Optional.empty();
@@ -272,11 +288,17 @@ final class PeerTable {
      * the validator's slot.
      */
     private boolean hasOwnSlot(PeerId peer, Hello hello) {
-        return isNamed(peer)
-                || (isProven(peer, hello)
-                        && open.values().stream()
-                                .noneMatch(other -> !other.id().equals(peer)
-                                        && other.validatorKey()
-                                                .equals(hello.validator().map(Hello.ValidatorProof::key))));
+        return isNamed(peer) || (isProven(peer, hello) && othersWithKey(peer, hello) == 0);
+    }
+
+    /** Number of other connected peers that proved the validator key of this hello. */
+    private long othersWithKey(PeerId peer, Hello hello) {
+        Optional<PublicKey> key = hello.validator().map(Hello.ValidatorProof::key);
+        return key.isEmpty()
+                ? 0
+                : open.values().stream()
+                        .filter(other ->
+                                !other.id().equals(peer) && other.validatorKey().equals(key))
+                        .count();
     }
 }

@@ -176,7 +176,7 @@ final class Wiring {
         this.keptWhenIdle =
                 genesis.blockInterval().multipliedBy(config.storage().kept().orElse(0));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
-        CertifiedSubjects certified = new CertifiedSubjects(published::sets);
+        CertifiedSubjects certified = new CertifiedSubjects(published::position);
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
         LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
         this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
@@ -185,6 +185,7 @@ final class Wiring {
                 inbox,
                 certified,
                 network::stranger,
+                network::validator,
                 transaction -> diskReserve.isReached()
                         || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
                         || store.locate(transaction.id()).isPresent(),

@@ -42,6 +42,13 @@ public final class ConsensusState {
         return epoch.leader(epoch.current().number() == 0 ? View.ZERO.next() : epoch.current());
     }
 
+    /** The leader of a round; empty if proposals of that round are not accepted now. */
+    public Optional<ValidatorIndex> leader(Round round) {
+        return round.epoch().equals(epoch.epoch()) && epoch.admits(round.view())
+                ? Optional.of(epoch.leader(round.view()))
+                : Optional.empty();
+    }
+
     /** This replica's index in the current set, if it is in it. */
     public Optional<ValidatorIndex> self() {
         return epoch.self();

@@ -1,12 +1,14 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -26,7 +28,7 @@ public final class Ingress {
 
     /**
      * What a replica knows already, so that messages about it are not verified again. May be slightly out of date: then
-     * a message is verified needlessly.
+     * a message is verified needlessly, or a block is fetched that came with its proposal.
      */
     public interface Knowledge {
         /** The known validator sets. */
@@ -40,6 +42,15 @@ public final class Ingress {
 
         /** The round of the finalized head. */
         Round finalized();
+
+        /** The current round. Its epoch is never before the latest of {@link #epochSets}. */
+        Round round();
+
+        /** The leader of a round; empty if the round is outside the window in which proposals are accepted. */
+        Optional<ValidatorIndex> leader(Round round);
+
+        /** The mempool refuses transactions that expire before this time. */
+        BlockTime time();
     }
 
     /** The memory that held messages may take. */
@@ -60,19 +71,34 @@ public final class Ingress {
      */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, Memory memory) {
         this.held = new HeldMessages(memory);
-        this.verifier = new MessageVerifier(verifier, own);
+        this.verifier = new MessageVerifier(verifier, own, new ProposalFilter(replica));
         this.replica = replica;
     }
 
     /**
      * Reduces a message to what is still useful. For rounds at or below finality, only the vote of a proposal is, since
-     * it may prove an equivocation. So an old proposal costs one signature check.
+     * it may prove an equivocation. So an old proposal costs one signature check. Expired transactions cost none; they are
+     * no fault, since the sender may have been paused, or have another time.
      */
     public Message reduce(Message message) {
+        if (message instanceof Message.TransactionsMessage batch) {
+            BlockTime time = replica.time();
+            // consensus.md, Idle: the round counts even if no transaction is left
+            return new Message.TransactionsMessage(
+                    batch.round(),
+                    batch.transactions().stream()
+                            .filter(transaction -> !time.isAfter(transaction.expiry()))
+                            .toList());
+        }
         return message instanceof Message.ProposalMessage proposalMessage
                         && !proposalMessage.proposal().round().isAfter(replica.finalized())
                 ? new Message.VoteMessage(proposalMessage.proposal().vote())
                 : message;
+    }
+
+    /** Number of signatures that {@link #receive} would check now, at most. Checks none itself. */
+    public int cost(Message message) {
+        return verifier.cost(message, isKnown(message));
     }
 
     /**

@@ -64,6 +64,9 @@ public sealed interface Input {
         record NewProposal(Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry)
                 implements Content {}
 
+        /** The same without the block, which was not verified and must not be used. */
+        record ProposalVote(Verified<Vote> vote, Optional<Verified<Certificate>> entry) implements Content {}
+
         /** The certificate of a {@link Message.CertificateMessage}. */
         record NewCertificate(Verified<Certificate> certificate) implements Content {}
 

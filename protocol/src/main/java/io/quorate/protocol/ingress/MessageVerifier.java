@@ -5,6 +5,7 @@ import io.quorate.protocol.ingress.Input.Content;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Transaction;
@@ -14,20 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Verifies the parts of a message that are new to the replica. Thread-safe. The result depends only on the arguments,
- * so that a recorded message can be verified again.
- */
-public final class MessageVerifier {
+/** Verifies the parts of a message that are new and useful to the replica. Thread-safe. */
+final class MessageVerifier {
     private final Verifier verifier;
     private final Predicate<PublicKey> own;
+    private final ProposalFilter proposals;
 
     /**
      * Verifies with {@code verifier}.
      *
      * @param own whether a key is one of this replica's; votes of these keys are always verified
      */
-    public MessageVerifier(Verifier verifier, Predicate<PublicKey> own) {
+    MessageVerifier(Verifier verifier, Predicate<PublicKey> own, ProposalFilter proposals) {
+        this.proposals = proposals;
         this.verifier = verifier;
         this.own = own;
     }
@@ -38,8 +38,22 @@ public final class MessageVerifier {
      * @param known whether the replica has the certificate of the message's subject, or knows the offence that the
      *     message proves; then these are not verified again
      */
-    public Verdict<Input.Received> verify(PeerId from, Message message, boolean known, EpochSets sets) {
+    Verdict<Input.Received> verify(PeerId from, Message message, boolean known, EpochSets sets) {
         return content(message, known, sets).map(content -> new Input.Received(from, message, known, content.value()));
+    }
+
+    /** Number of signatures that {@link #verify} would check now, at most. */
+    int cost(Message message, boolean known) {
+        if (message instanceof Message.ProposalMessage proposal) {
+            int entry = known
+                    ? 0
+                    : proposal.entry().map(shown -> shown.signatures().size()).orElse(0);
+            boolean withBody = proposals.decide(proposal) == ProposalFilter.Decision.VERIFY_ALL;
+            return 1 + entry + (withBody ? verifier.uncached(proposal.proposal().block()) : 0);
+        }
+        // Cached transactions of other messages count: their sender can evict them before they are verified, at any
+        // rate.
+        return known && message instanceof Message.CertificateMessage ? 0 : message.signatureCount();
     }
 
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
@@ -92,15 +106,29 @@ public final class MessageVerifier {
                 .isPresent();
     }
 
-    private Verdict<Content.NewProposal> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
+    private Verdict<Content> proposal(Message.ProposalMessage message, boolean known, EpochSets sets) {
         Proposal proposal = message.proposal();
         // A certificate of another epoch is ignored, since it does not allow to enter this view.
         Optional<Certificate> entry = message.entry()
                 .filter(certificate -> !known
                         && certificate.round().epoch().equals(proposal.round().epoch()));
-        return certificate(entry, sets)
-                .then(checked -> verifier.proposal(proposal, sets)
-                        .map(verified -> new Content.NewProposal(verified, checked.value())));
+        return switch (proposals.decide(message)) {
+            case WRONG_LEADER ->
+                new Verdict.Rejected<>(
+                        PeerFault.WRONG_LEADER,
+                        "a proposal of validator " + proposal.vote().validator() + ", who does not lead round "
+                                + proposal.round());
+            case SKIP_BODY ->
+                certificate(entry, sets)
+                        .then(checked -> verifier.vote(proposal.vote(), sets)
+                                .map(vote -> new Content.ProposalVote(vote, checked.value())));
+            case VERIFY_ALL ->
+                certificate(entry, sets)
+                        .then(checked -> verifier.proposal(proposal, sets).map(verified -> {
+                            proposals.verified(proposal);
+                            return new Content.NewProposal(verified, checked.value());
+                        }));
+        };
     }
 
     private Verdict<Optional<Verified<Certificate>>> certificate(Optional<Certificate> certificate, EpochSets sets) {

@@ -164,6 +164,13 @@ public final class Verifier {
         return transaction(transaction, known);
     }
 
+    /** Number of a block's transactions that are not in the cache of valid ones. */
+    int uncached(Block block) {
+        return (int) block.transactions().stream()
+                .filter(transaction -> !known.contains(transaction))
+                .count();
+    }
+
     private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions noteIn) {
         if (!transaction.chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");

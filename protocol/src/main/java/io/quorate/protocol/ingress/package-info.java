@@ -5,6 +5,7 @@
  * <pre>
  *   PeerRateLimiter   limits how much each peer may send
  *   Ingress           makes an {@code Input} of a message, or holds it until its epoch begins
+ *   ProposalFilter    skips the body of a proposal that is outside the window, or one too many in its round
  *   MessageVerifier   chooses the parts of a message that must be verified
  *   Verifier          checks signatures and shape: a valid value becomes {@code Verified}, an invalid one a {@code PeerFault}
  *   MessageFootprint  estimates the memory that a waiting message takes

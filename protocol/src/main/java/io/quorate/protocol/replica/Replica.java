@@ -275,11 +275,11 @@ public final class Replica implements Ingress.Knowledge {
         if (received.content() instanceof Content.NewVote fresh) {
             onVote(from, fresh.vote());
         } else if (received.content() instanceof Content.NewProposal fresh) {
-            ((Message.ProposalMessage) message)
-                    .entry()
-                    .filter(any -> received.known())
-                    .ifPresent(entry -> onKnownCertificate(from, entry));
-            onProposal(from, fresh.proposal(), fresh.entry());
+            onEntry(received, fresh.entry());
+            onProposal(from, fresh.proposal());
+        } else if (received.content() instanceof Content.ProposalVote fresh) {
+            onEntry(received, fresh.entry());
+            onVote(from, fresh.vote());
         } else if (received.content() instanceof Content.NewCertificate fresh) {
             onUnaskedCertificate(from, fresh.certificate());
         } else if (received.content() instanceof Content.NewTransactions fresh) {
@@ -350,9 +350,16 @@ public final class Replica implements Ingress.Knowledge {
 
     // ---- messages, verified
 
-    /** A proposal, with the certificate that came with it. */
-    private void onProposal(PeerId from, Verified<CheckedProposal> proposal, Optional<Verified<Certificate>> entry) {
-        entry.ifPresent(certificate -> onUnaskedCertificate(from, certificate));
+    /** The certificate that came with a proposal; {@code verified} is present if it is new. */
+    private void onEntry(Input.Received proposal, Optional<Verified<Certificate>> verified) {
+        ((Message.ProposalMessage) proposal.message())
+                .entry()
+                .filter(any -> proposal.known())
+                .ifPresent(entry -> onKnownCertificate(proposal.from(), entry));
+        verified.ifPresent(entry -> onUnaskedCertificate(proposal.from(), entry));
+    }
+
+    private void onProposal(PeerId from, Verified<CheckedProposal> proposal) {
         Vote vote = proposal.value().proposal().vote();
         if (isSurplus(vote)) {
             return;
@@ -644,7 +651,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         standstill.onTick(state, effects.newest());
         catchUp.onTick(head().height(), set());
-        pool.expire(BlockTime.max(now, head().header().time()));
+        pool.expire(time());
         if (evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
@@ -705,6 +712,21 @@ public final class Replica implements Ingress.Knowledge {
     @Override
     public Round finalized() {
         return consensus.state().finalized();
+    }
+
+    @Override
+    public Round round() {
+        return consensus.state().round();
+    }
+
+    @Override
+    public Optional<ValidatorIndex> leader(Round round) {
+        return consensus.state().leader(round);
+    }
+
+    @Override
+    public BlockTime time() {
+        return BlockTime.max(now, head().header().time());
     }
 
     /** The entries that the journal must keep. Only valid between two steps. */

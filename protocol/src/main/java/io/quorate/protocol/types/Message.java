@@ -12,6 +12,29 @@ public sealed interface Message {
         return Optional.empty();
     }
 
+    /** Number of signatures in this message, those of transactions included. */
+    default int signatureCount() {
+        if (this instanceof ProposalMessage message) {
+            return 1 + message.proposal().block().transactions().size() + signatureCount(message.entry());
+        } else if (this instanceof BlockResponse response) {
+            return response.block().transactions().size() + signatureCount(response.finalization());
+        } else if (this instanceof CertificateMessage message) {
+            return message.certificate().signatures().size();
+        } else if (this instanceof TransactionsMessage message) {
+            return message.transactions().size();
+        } else if (this instanceof EvidenceMessage message) {
+            return message.evidence().votes().size()
+                    + (message.evidence() instanceof Evidence.InvalidTransaction ? 1 : 0);
+        } else if (this instanceof HistoryResponse response) {
+            return 1 + response.answer().votes().size();
+        }
+        return this instanceof VoteMessage || this instanceof HistoryRequest ? 1 : 0;
+    }
+
+    private static int signatureCount(Optional<Certificate> certificate) {
+        return certificate.map(present -> present.signatures().size()).orElse(0);
+    }
+
     /** A proposal, and the certificate with which its leader entered the view, if that is of the same epoch. */
     record ProposalMessage(Proposal proposal, Optional<Certificate> entry) implements Message {
         @Override

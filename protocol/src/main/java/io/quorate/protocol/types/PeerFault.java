@@ -9,6 +9,8 @@ public enum PeerFault {
     INVALID_CERTIFICATE,
     /** A block whose body does not match its header, or a false block served as final. */
     INVALID_BLOCK,
+    /** A proposal that is not by the leader of its view. */
+    WRONG_LEADER,
     /** Evidence that does not prove what it claims. */
     INVALID_EVIDENCE,
     /** A block or transaction of another chain. */

@@ -63,7 +63,8 @@ public final class Reputation {
 
     private static int points(PeerFault peerFault) {
         return switch (peerFault) {
-            case MALFORMED, INVALID_SIGNATURE, INVALID_CERTIFICATE, FLOOD, REPLAY -> 60; // twice within seven minutes
+            case MALFORMED, INVALID_SIGNATURE, INVALID_CERTIFICATE, WRONG_LEADER, FLOOD, REPLAY ->
+                60; // twice within seven minutes
             case INVALID_BLOCK, INVALID_EVIDENCE, WRONG_CHAIN -> BAN_AT;
             case UNREQUESTED -> 10;
         };

@@ -7,11 +7,13 @@ import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -27,17 +29,32 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
 
     private final Set<Subject> subjects = latest();
     private final Set<Offence> offences = latest();
-    private final Supplier<EpochSets> sets;
+    private final Supplier<ReplicaPosition> position;
     private volatile Round finalized = Round.GENESIS;
 
-    /** Takes the validator sets from {@code sets}. */
-    public CertifiedSubjects(Supplier<EpochSets> sets) {
-        this.sets = sets;
+    /** Takes all other knowledge from {@code position}. */
+    public CertifiedSubjects(Supplier<ReplicaPosition> position) {
+        this.position = position;
     }
 
     @Override
     public EpochSets epochSets() {
-        return sets.get();
+        return position.get().sets();
+    }
+
+    @Override
+    public Round round() {
+        return position.get().round();
+    }
+
+    @Override
+    public Optional<ValidatorIndex> leader(Round round) {
+        return Optional.ofNullable(position.get().leaders().get(round));
+    }
+
+    @Override
+    public BlockTime time() {
+        return position.get().time();
     }
 
     private static <T> Set<T> latest() {

@@ -1,22 +1,21 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.protocol.types.PeerId;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** Something kept for each peer, for a limited number of peers. Thread-safe. */
-final class PerPeer<T> {
+final class PerPeer<K, T> {
     /** Maximum number of peers: far more than there are slots. */
     static final int LIMIT = 1_024;
 
-    private final ConcurrentHashMap<PeerId, T> kept = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<K, T> kept = new ConcurrentHashMap<>();
     private final Supplier<T> fresh;
 
     PerPeer(Supplier<T> fresh) {
         this.fresh = fresh;
     }
 
-    T of(PeerId peer) {
+    T of(K peer) {
         T known = kept.get(peer);
         if (known != null) {
             return known;
@@ -28,13 +27,7 @@ final class PerPeer<T> {
         return kept.computeIfAbsent(peer, id -> fresh.get());
     }
 
-    /** What is kept for a peer, or a fresh one that is not kept: for peers that may have disconnected. */
-    T ofGone(PeerId peer) {
-        T known = kept.get(peer);
-        return known == null ? fresh.get() : known;
-    }
-
-    void forget(PeerId peer) {
+    void forget(K peer) {
         kept.remove(peer);
     }
 

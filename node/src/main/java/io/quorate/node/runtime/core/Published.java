@@ -6,25 +6,30 @@ import io.quorate.protocol.replica.ReplicaSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the replica's thread publishes for all other threads: a recent snapshot, and the validator sets. Parts that are
+ * What the replica's thread publishes for all other threads: a recent snapshot, and its position. Parts that are
  * created before the replica may keep this object, but must not read it yet.
  */
 public final class Published {
     private volatile @Nullable ReplicaSnapshot snapshot;
-    private volatile @Nullable EpochSets sets;
+    private volatile @Nullable ReplicaPosition position;
 
     /** Publishes the state of the replica; only its own thread calls this, or the one that creates it. */
     void update(Replica replica) {
-        sets = replica.epochSets();
+        ReplicaPosition before = position;
+        position = before == null ? ReplicaPosition.of(replica) : before.next(replica);
         snapshot = replica.snapshot();
     }
 
-    /** Publishes only the validator sets, which verification needs at once. Returns whether they have changed. */
-    boolean updateSets(Replica replica) {
-        EpochSets current = replica.epochSets();
-        boolean changed = current != sets;
-        sets = current;
-        return changed;
+    /** Publishes only the position, which verification needs at once. Returns whether the validator sets have changed. */
+    boolean updatePosition(Replica replica) {
+        ReplicaPosition before = position();
+        position = before.next(replica);
+        return sets() != before.sets();
+    }
+
+    /** The position after the last complete step. */
+    public ReplicaPosition position() {
+        return existing(position);
     }
 
     /** A recent snapshot of the replica. */
@@ -34,7 +39,7 @@ public final class Published {
 
     /** The validator sets after the last complete step. */
     public EpochSets sets() {
-        return existing(sets);
+        return position().sets();
     }
 
     private static <T> T existing(@Nullable T published) {

@@ -4,6 +4,7 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Message;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaThread {
     /**
-     * Maximum number of inputs in one step, counting each transaction of a client. More would delay the messages that
+     * Maximum number of inputs in one step, counting each transaction. More would delay the messages that
      * the first inputs cause.
      */
     private static final int BATCH = 512;
@@ -64,7 +65,7 @@ public final class ReplicaThread {
     private void run() {
         try {
             replica.start(now());
-            publishSets();
+            publishPosition();
             publish();
             while (!stopping) {
                 boolean busy = step();
@@ -91,7 +92,7 @@ public final class ReplicaThread {
             return false;
         }
         replica.step(now(), inputs -> feed(inputs, input, timer, armed));
-        publishSets();
+        publishPosition();
         return true;
     }
 
@@ -99,9 +100,7 @@ public final class ReplicaThread {
         // Process inputs before timers: after a stall, a proposal that has arrived must not be nullified.
         int taken = 0;
         for (Input input = firstInput; input != null; input = taken < BATCH ? inbox.poll() : null) {
-            taken += input instanceof Input.Submitted submitted
-                    ? submitted.transactions().size()
-                    : 1;
+            taken += weight(input);
             inputs.accept(input);
         }
         for (Timer timer = firstTimer; timer != null; timer = timers.poll(armed)) {
@@ -109,8 +108,18 @@ public final class ReplicaThread {
         }
     }
 
-    private void publishSets() {
-        if (published.updateSets(replica)) {
+    private static int weight(Input input) {
+        if (input instanceof Input.Received received
+                && received.message() instanceof Message.TransactionsMessage batch) {
+            return Math.max(1, batch.transactions().size());
+        }
+        return input instanceof Input.Submitted submitted
+                ? submitted.transactions().size()
+                : 1;
+    }
+
+    private void publishPosition() {
+        if (published.updatePosition(replica)) {
             onEpoch.run();
         }
     }

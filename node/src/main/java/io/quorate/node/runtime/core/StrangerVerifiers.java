@@ -12,7 +12,6 @@ import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -62,7 +61,7 @@ final class StrangerVerifiers implements AutoCloseable {
     private final ThreadPoolExecutor transactionThread = VerifierPool.pool("stranger-transactions", 1, 2 * QUEUE);
     private final StrangerPace pace;
     private final Predicate<Transaction> unwanted;
-    private final PerPeer<PeriodQuota> quotas;
+    private final PerPeer<PeerId, PeriodQuota> quotas;
     private final LongSupplier nanoClock;
     /** Bytes of messages that wait for the replica. */
     private final ByteBudget verifiedBytes;
@@ -116,7 +115,7 @@ final class StrangerVerifiers implements AutoCloseable {
                         () -> pass(from, message),
                         dropped::incrementAndGet));
         if (queued) {
-            execute(messageThread, () -> messages.next().ifPresent(task -> messageShare.run(task.run())));
+            VerifierPool.execute(messageThread, () -> messages.next().ifPresent(task -> messageShare.run(task.run())));
         }
     }
 
@@ -135,7 +134,7 @@ final class StrangerVerifiers implements AutoCloseable {
                         MessageFootprint.of(message),
                         () -> verify(from, message, price),
                         dropped::incrementAndGet));
-        execute(transactionThread, this::verifyAtNextBeat);
+        VerifierPool.execute(transactionThread, this::verifyAtNextBeat);
     }
 
     private void verifyAtNextBeat() {
@@ -153,14 +152,6 @@ final class StrangerVerifiers implements AutoCloseable {
             paid.forEach(task -> transactionShare.run(task.run()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the node stops
-        }
-    }
-
-    private static void execute(ThreadPoolExecutor thread, Runnable next) {
-        try {
-            thread.execute(next);
-        } catch (RejectedExecutionException full) {
-            // The pool has a task for each queued message already, or is closed.
         }
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.memory.FairQueue;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.transport.Origin;
@@ -9,14 +11,15 @@ import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.port.Observer;
-import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -37,10 +40,10 @@ import java.util.function.Predicate;
  * StrangerVerifiers}. Blocks that this node requested from strangers have a third pool, so that made-up ones do not
  * delay those of validators.
  *
- * <p>All queues are limited in messages and in bytes ({@link UnverifiedMemory}), because a message may be as long as a block. When a queue is full,
- * or a peer has used up its share, a message is dropped and counted. Its bytes count until the replica takes it.
- * Messages verified on the event loop are short, and only the inbox limits them. Messages of a near future epoch whose
- * validator set is unknown are kept ({@link Ingress}) and verified when that epoch begins.
+ * <p>In each pool the {@linkplain Sender senders} take turns, priced in signature checks ({@link FairQueue}). The queues
+ * are limited in messages and in bytes ({@link UnverifiedMemory}); a full one drops the newest message of the sender that
+ * has most in it. Messages of a near future epoch whose validator set is unknown are kept ({@link Ingress}) and verified
+ * when that epoch begins.
  */
 public final class VerifierPool implements Observer, AutoCloseable {
     private static final int CONSENSUS_QUEUE = 8_192;
@@ -50,13 +53,15 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private static final int STRANGER_MESSAGE_PRICE = 5;
 
     private static final int STRANGER_BLOCK_PRICE = 2;
-    private static final int PEER_SHARE = 1_024;
 
-    /** Maximum bytes of one peer that are queued for the verifiers and the replica: two blocks of the largest size. */
-    private static final long PEER_BYTES = 24L << 20;
+    /** A pool pauses while its long messages in the inbox take this many bytes. The inbox itself limits short ones. */
+    private static final int INBOX_BYTES = 4 << 20;
+
+    /** A message of this footprint is priced like one more signature, since it is hashed. */
+    private static final int BYTES_PER_SIGNATURE = 32 << 10;
 
     /**
-     * Votes of one peer that are verified on its event loop per period, so that a flood does not occupy the event loop.
+     * Votes of one sender that are verified on the event loops per period, so that a flood does not occupy them.
      */
     private static final int MAX_INLINE_VOTES = 64;
 
@@ -71,29 +76,69 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     private final Ingress ingress;
     private final Inbox inbox;
-    private final CoreShare strangerBlockShare;
     private final SeenTransactions pooled = new SeenTransactions(SeenTransactions.CAPACITY);
     private final Ingress.Knowledge known;
-    private final ThreadPoolExecutor consensusPool;
-    private final ThreadPoolExecutor bulkPool;
-    private final ThreadPoolExecutor strangerBlockPool;
+    private final Pool consensusPool;
+    private final Pool bulkPool;
+    private final Pool strangerBlockPool;
     private final StrangerVerifiers strangerVerifiers;
     private final Function<PeerId, Optional<Origin>> strangers;
-    private final PerPeer<Share> shares;
-    private final UnverifiedMemory memory;
+    private final Function<PeerId, Optional<PublicKey>> validators;
+    private final PerPeer<Sender, PeriodQuota> inlineVotes;
     private final AtomicLong dropped = new AtomicLong();
     private final LongAdder repeated = new LongAdder();
     private final LongSupplier nanoClock;
     private final PeriodQuota others;
 
-    /** One peer's use of the verifiers and of its event loop. */
-    private static final class Share {
-        private final AtomicInteger waiting = new AtomicInteger();
-        private final AtomicLong bytes = new AtomicLong();
-        private final PeriodQuota votes;
+    /** Threads with a fair queue before them. */
+    private final class Pool {
+        private final FairQueue<Sender> queue;
+        private final ThreadPoolExecutor threads;
+        private final Executor throttle;
+        private final Semaphore inboxBytes = new Semaphore(INBOX_BYTES, true);
 
-        Share(long now) {
-            votes = new PeriodQuota(MAX_INLINE_VOTES, now);
+        /** @param throttle runs each verification, on the calling thread */
+        Pool(String name, int size, int capacity, ByteBudget memory, Executor throttle) {
+            this.queue = new FairQueue<>(capacity, memory);
+            this.threads = pool(name, size, capacity);
+            this.throttle = throttle;
+        }
+
+        void add(PeerId from, Optional<Origin> stranger, Message message) {
+            long bytes = MessageFootprint.of(message);
+            FairQueue.Task task = new FairQueue.Task(
+                    Math.max(1, ingress.cost(message)) + bytes / BYTES_PER_SIGNATURE,
+                    bytes,
+                    () -> verify(from, message, bytes <= SHORT_BYTES ? 0 : (int) Math.min(bytes, INBOX_BYTES)),
+                    dropped::incrementAndGet);
+            boolean queued = stranger.isPresent()
+                    ? queue.add(new Sender.Peer(from), stranger.get().network(), task)
+                    : queue.add(sender(from), task);
+            if (queued) {
+                execute(threads, () -> queue.next().ifPresent(next -> next.run().run()));
+            }
+        }
+
+        private void verify(PeerId from, Message message, int bytes) {
+            try {
+                // Waits, so that messages are dropped in the queue, which knows whose to drop.
+                inboxBytes.acquire(bytes);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt(); // the node stops
+                return;
+            }
+            throttle.execute(() -> {
+                boolean queued = false;
+                try {
+                    queued = check(from, message, lane(message), () -> inboxBytes.release(bytes));
+                } finally {
+                    if (!queued) {
+                        inboxBytes.release(bytes);
+                    } else if (bytes > 0) {
+                        inbox.wake(); // even if the message is not urgent: the next one may wait for its bytes
+                    }
+                }
+            });
         }
     }
 
@@ -101,6 +146,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
      * Creates the pools.
      *
      * @param strangers where a stranger is connected from; empty if the peer is trusted
+     * @param validators the key that a peer proved, if it is that of a current validator
      * @param unwanted whether a stranger's transaction is dropped unverified
      * @param isValidator whether this node is one of the current set
      * @param shedding the number by which the shares of strangers are divided now
@@ -111,23 +157,30 @@ public final class VerifierPool implements Observer, AutoCloseable {
             Inbox inbox,
             Ingress.Knowledge known,
             Function<PeerId, Optional<Origin>> strangers,
+            Function<PeerId, Optional<PublicKey>> validators,
             Predicate<Transaction> unwanted,
             BooleanSupplier isValidator,
             IntSupplier shedding,
             int threads,
             UnverifiedMemory memory,
             LongSupplier nanoClock) {
-        this.memory = memory;
+        this.validators = validators;
         this.strangers = strangers;
         this.nanoClock = nanoClock;
-        this.shares = new PerPeer<>(() -> new Share(nanoClock.getAsLong()));
+        this.inlineVotes = new PerPeer<>(() -> new PeriodQuota(MAX_INLINE_VOTES, nanoClock.getAsLong()));
         this.others = new PeriodQuota(MAX_INLINE_SIGNATURES, nanoClock.getAsLong());
         this.ingress = ingress;
         this.inbox = inbox;
         this.known = known;
-        this.consensusPool = pool("verifier", threads, CONSENSUS_QUEUE);
-        this.bulkPool = pool("bulk-verifier", threads, BULK_QUEUE);
-        this.strangerBlockPool = pool("stranger-blocks", threads, BULK_QUEUE);
+        this.consensusPool =
+                new Pool("verifier", threads, CONSENSUS_QUEUE, memory.of(Holder.TRUSTED_CONSENSUS), Runnable::run);
+        this.bulkPool = new Pool("bulk-verifier", threads, BULK_QUEUE, memory.of(Holder.TRUSTED_BULK), Runnable::run);
+        this.strangerBlockPool = new Pool(
+                "stranger-blocks",
+                threads,
+                BULK_QUEUE,
+                memory.of(Holder.STRANGERS_BLOCKS),
+                new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding)::run);
         this.strangerVerifiers = new StrangerVerifiers(
                 (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),
                 new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), pooled::contains),
@@ -138,7 +191,6 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator, shedding),
                 memory,
                 nanoClock);
-        this.strangerBlockShare = new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding);
     }
 
     private Optional<ValidatorSet> latestSet() {
@@ -162,120 +214,60 @@ public final class VerifierPool implements Observer, AutoCloseable {
     /** Handles a received message. Never blocks. */
     public void receive(PeerId from, Message received) {
         Message message = ingress.reduce(received);
-        Optional<Origin> stranger = stranger(from, message);
-        if (stranger.isPresent()) {
-            strangerVerifiers.add(from, stranger.get(), message, signatures(message));
-            return;
-        }
-        boolean inline = message instanceof Message.VoteMessage
-                ? shares.of(from).votes.take(1, nanoClock.getAsLong())
-                : isQuick(message);
-        if (inline) {
+        Optional<Origin> stranger = strangers.apply(from);
+        if (stranger.isEmpty() && isQuick(from, message)) {
             check(from, message, lane(message), () -> {});
         } else {
-            enqueue(from, shares.of(from), message);
+            enqueue(from, stranger, message);
         }
     }
 
-    /** Where a message comes from, if the strangers' verifiers must handle it. */
-    private Optional<Origin> stranger(PeerId from, Message message) {
-        return message instanceof Message.BlockResponse ? Optional.empty() : strangers.apply(from);
+    private Sender sender(PeerId peer) {
+        return validators.apply(peer).<Sender>map(Sender.Validator::new).orElseGet(() -> new Sender.Peer(peer));
     }
 
     /** Whether the message is fast to verify and the limit for event loops allows it. */
-    private boolean isQuick(Message message) {
+    private boolean isQuick(PeerId from, Message message) {
+        if (message instanceof Message.VoteMessage) {
+            return inlineVotes.of(sender(from)).take(1, nanoClock.getAsLong());
+        }
         if (message instanceof Message.CertificateMessage
                 || message instanceof Message.BlockResponse
                 || message instanceof Message.EvidenceMessage
                 || message instanceof Message.HistoryResponse) {
             return false;
         }
-        int signatures = signatures(message);
-        return signatures == 0
-                || (signatures <= FEW_SIGNATURES
-                        && MessageFootprint.of(message) <= SHORT_BYTES
-                        && others.take(signatures, nanoClock.getAsLong()));
-    }
-
-    /** Maximum number of signatures to verify; known transactions are not verified again. */
-    private int signatures(Message message) {
-        if (message instanceof Message.HistoryRequest || message instanceof Message.VoteMessage) {
-            return 1;
-        } else if (message instanceof Message.HistoryResponse historyResponse) {
-            return 1 + historyResponse.answer().votes().size();
-        } else if (message instanceof Message.CertificateMessage certificateMessage) {
-            return unknown(Optional.of(certificateMessage.certificate()));
-        } else if (message instanceof Message.TransactionsMessage transactionsMessage) {
-            return transactionsMessage.transactions().size();
-        } else if (message instanceof Message.ProposalMessage proposalMessage) {
-            return 1 + proposalMessage.proposal().block().transactions().size() + unknown(proposalMessage.entry());
-        }
-        return 0;
-    }
-
-    private int unknown(Optional<Certificate> certificate) {
-        return certificate
-                .filter(shown -> !known.holds(shown.subject()))
-                .map(shown -> shown.signatures().size())
-                .orElse(0);
-    }
-
-    /** Number of peers whose use is tracked. */
-    int peers() {
-        return shares.size();
-    }
-
-    private void enqueue(PeerId from, Share share, Message message) {
-        Inbox.Lane lane = lane(message);
-        long bytes = MessageFootprint.of(message);
-        boolean strangersBlock = message instanceof Message.BlockResponse
-                && strangers.apply(from).isPresent();
-        ByteBudget ofLane = memory.of(
-                strangersBlock
-                        ? Holder.STRANGERS_BLOCKS
-                        : lane == Inbox.Lane.CONSENSUS ? Holder.TRUSTED_CONSENSUS : Holder.TRUSTED_BULK);
-        ThreadPoolExecutor pool =
-                strangersBlock ? strangerBlockPool : lane == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool;
-        if (!ofLane.take(bytes)) {
-            dropped.incrementAndGet();
-            return;
-        }
-        int messages = share.waiting.incrementAndGet();
-        long bytesOfPeer = share.bytes.addAndGet(bytes);
-        Runnable release = () -> {
-            share.bytes.addAndGet(-bytes);
-            ofLane.give(bytes);
-        };
-        // In a flood the strangers' blocks have only their reserve. One stranger must not take all of it.
-        boolean limited = strangersBlock && memory.isScarce();
-        long mostOfPeer = limited ? Math.max(bytes, memory.reserve(Holder.STRANGERS_BLOCKS) / 2) : PEER_BYTES;
-        boolean room = messages <= PEER_SHARE && bytesOfPeer <= mostOfPeer;
-        Runnable task = () -> {
-            boolean queued = false;
-            try {
-                queued = check(from, message, lane, release);
-            } finally {
-                share.waiting.decrementAndGet();
-                if (!queued) {
-                    release.run();
-                }
-            }
-        };
-        boolean taken = room && submit(pool, strangersBlock ? () -> strangerBlockShare.run(task) : task);
-        if (!taken) {
-            share.waiting.decrementAndGet();
-            release.run();
-            dropped.incrementAndGet();
-        }
-    }
-
-    /** Runs a verification on a pool; false if the queue is full. */
-    private static boolean submit(ThreadPoolExecutor pool, Runnable task) {
-        try {
-            pool.execute(task);
+        if (message.signatureCount() == 0) {
             return true;
-        } catch (RejectedExecutionException full) {
+        }
+        if (MessageFootprint.of(message) > SHORT_BYTES) {
             return false;
+        }
+        int signatures = ingress.cost(message);
+        return signatures <= FEW_SIGNATURES && others.take(signatures, nanoClock.getAsLong());
+    }
+
+    /** Number of senders whose use is tracked. */
+    int peers() {
+        return inlineVotes.size();
+    }
+
+    private void enqueue(PeerId from, Optional<Origin> stranger, Message message) {
+        if (stranger.isEmpty()) {
+            (lane(message) == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool).add(from, stranger, message);
+        } else if (message instanceof Message.BlockResponse) {
+            strangerBlockPool.add(from, stranger, message);
+        } else {
+            strangerVerifiers.add(from, stranger.get(), message, ingress.cost(message));
+        }
+    }
+
+    /** Lets a thread serve a queue once. */
+    static void execute(ThreadPoolExecutor threads, Runnable next) {
+        try {
+            threads.execute(next);
+        } catch (RejectedExecutionException full) {
+            // The pool has a task for each queued message already, or is closed.
         }
     }
 
@@ -320,20 +312,12 @@ public final class VerifierPool implements Observer, AutoCloseable {
      * thread.
      */
     public void onEpoch() {
-        // A disconnected peer has no share any more. The limits of held messages suffice.
-        ingress.releaseHeld((from, message) -> {
-            Optional<Origin> stranger = stranger(from, message);
-            if (stranger.isPresent()) {
-                strangerVerifiers.add(from, stranger.get(), message, signatures(message));
-            } else {
-                enqueue(from, shares.ofGone(from), message);
-            }
-        });
+        ingress.releaseHeld((from, message) -> enqueue(from, strangers.apply(from), message));
     }
 
-    /** Removes a disconnected peer's share, and its kept and queued messages. */
+    /** Forgets a disconnected peer. What a validator has used stays, so that it gains nothing by reconnecting. */
     public void forget(PeerId peer) {
-        shares.forget(peer);
+        inlineVotes.forget(new Sender.Peer(peer));
         strangerVerifiers.forget(peer);
         ingress.forget(peer);
     }
@@ -355,9 +339,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     @Override
     public void close() {
-        consensusPool.shutdownNow();
-        bulkPool.shutdownNow();
-        strangerBlockPool.shutdownNow();
+        consensusPool.threads.shutdownNow();
+        bulkPool.threads.shutdownNow();
+        strangerBlockPool.threads.shutdownNow();
         strangerVerifiers.close();
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.protocol.types.PeerId;
 import org.junit.jupiter.api.Test;
 
 class PerPeerTest {
-    private final PerPeer<Object> objects = new PerPeer<>(Object::new);
+    private final PerPeer<PeerId, Object> objects = new PerPeer<>(Object::new);
 
     /** Otherwise a peer could have its quota renewed by its own messages. */
     @Test

@@ -42,6 +42,7 @@ import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -68,7 +69,8 @@ class VerifierPoolTest {
 
     private volatile EpochSets sets = EpochSets.of(new Epoch(1), GENESIS.validators());
     private long nanos = Long.MAX_VALUE - 1_000;
-    private final CertifiedSubjects certified = new CertifiedSubjects(() -> sets);
+    private final CertifiedSubjects certified = new CertifiedSubjects(() ->
+            new ReplicaPosition(sets, Round.of(1, 1), Map.of(Round.of(1, 1), new ValidatorIndex(1)), BlockTime.EPOCH));
     private final Inbox inbox = new Inbox();
     private final UnverifiedMemory memory = new UnverifiedMemory(1 << 20);
     private final VerifierPool verifierPool = new VerifierPool(
@@ -76,6 +78,7 @@ class VerifierPoolTest {
             inbox,
             certified,
             peer -> peer.equals(EVE) ? Optional.of(Origin.UNKNOWN) : Optional.empty(),
+            peer -> Optional.empty(),
             transaction -> transaction.size() < 500,
             () -> false,
             () -> 1,
@@ -377,7 +380,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void inAFloodOneStrangerLeavesHalfOfTheReserveForBlocksToOthers() {
+    void inAFloodTheBlocksOfStrangersHaveOnlyTheirReserve() {
         verificationGate = new CountDownLatch(1);
         assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
         List<Transaction> body = List.of(longTransaction());
@@ -390,7 +393,7 @@ class VerifierPoolTest {
 
         assertThat(memory.of(Holder.STRANGERS_BLOCKS).used())
                 .isPositive()
-                .isLessThanOrEqualTo(memory.reserve(Holder.STRANGERS_BLOCKS) / 2);
+                .isLessThanOrEqualTo(memory.reserve(Holder.STRANGERS_BLOCKS));
     }
 
     @Test
@@ -430,40 +433,23 @@ class VerifierPoolTest {
     }
 
     @Test
-    void theVerifiersQueueIsLimitedInBytesPerPeer() {
-        verificationGate = new CountDownLatch(1);
-        Message proposal = proposal(1);
-        for (int i = 0; i < 100; i++) {
-            verifierPool.receive(BOB, proposal);
-        }
-        long dropped = verifierPool.dropped();
-        assertThat(dropped).as("of 100, each of 2 MiB").isBetween(75L, 95L);
-
-        verifierPool.receive(CHARLIE, proposal);
-        assertThat(verifierPool.dropped()).as("another peer's proposal").isEqualTo(dropped);
-        verificationGate.countDown();
-    }
-
-    @Test
-    void bytesCountUntilTheReplicaTakesTheMessage() throws InterruptedException {
+    void aPoolPausesUntilTheReplicaTakesItsLongMessages() throws InterruptedException {
         Message transactions =
                 new Message.TransactionsMessage(Optional.empty(), Collections.nCopies(8, longTransaction()));
-        int waiting = 0;
-        while (waiting < 100) {
+        for (int i = 0; i < 20; i++) {
             verifierPool.receive(BOB, transactions);
-            if (verifierPool.dropped() > 0) {
-                break;
-            }
-            verifiedInline(8);
-            waiting++;
         }
-        assertThat(waiting).as("of 1 MiB each").isBetween(20, 45);
 
-        while (inbox.poll() != null) {
-            // take all inputs, as the replica does
+        for (int taken = 0; taken < 20; taken++) {
+            while (inbox.isEmpty()) {
+                inbox.await(TimeUnit.SECONDS.toNanos(1));
+            }
+            assertThat(verifyingThreads.size() / 8 - taken)
+                    .as("verified messages of 1 MiB")
+                    .isLessThanOrEqualTo(8);
+            assertThat(inbox.poll()).isNotNull();
         }
-        verifierPool.receive(BOB, transactions);
-        assertThat(verifierPool.dropped()).isEqualTo(1);
+        assertThat(verifierPool.dropped()).isZero();
     }
 
     @Test

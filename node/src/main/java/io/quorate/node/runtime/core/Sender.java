@@ -1,0 +1,13 @@
+package io.quorate.node.runtime.core;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.PeerId;
+
+/** Whose turn a message takes in the verifiers' queues. */
+sealed interface Sender {
+    /** All connections that proved one validator key. A validator can create any number of node keys. */
+    record Validator(PublicKey key) implements Sender {}
+
+    /** Any other peer. */
+    record Peer(PeerId id) implements Sender {}
+}

@@ -51,6 +51,22 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} is nearly full, or will be within a day"
 
+      - alert: DatabaseDamaged
+        expr: storage_damaged_files > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot read a part of its database"
+          description: "quorate diagnose, asked of that node, names the files and says what to do."
+
+      - alert: DiskStalled
+        expr: max_over_time(storage_stall_seconds[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "the disk of {{ $labels.instance }} has blocked a write for {{ $value }} s"
+          description: "Check the disk of its base path. After a stall the node catches up by itself."
+
       - alert: ClockDrift
         expr: abs(clock_offset_seconds) > 1
         for: 1m

@@ -27,6 +27,12 @@ test('a node that is behind or has just started says nothing of the chain', () =
   assert.match(said({ healthy: false, progress: 'STARTING', reason: 'it has just started' }), /^warn \| This node has just started/);
 });
 
+test('a bad disk is named, and not taken for a halt of the chain', () => {
+  const bad = { healthy: false, disk: [{ problem: 'it is bad' }] };
+  assert.equal(said({ ...bad, progress: 'DISK_STALLED' }), 'bad | This node waits for its disk | It is bad.');
+  assert.match(said({ ...bad, progress: 'FINALIZING' }), /^bad \| This node cannot read all its data \| It is bad/);
+});
+
 test('blocks that come through others count, however little power is connected', () => {
   const relayed = { quorumConnected: false, notConnected: [{ name: 'bob' }] };
   assert.match(said(relayed), /^fair \| Blocks become final/);

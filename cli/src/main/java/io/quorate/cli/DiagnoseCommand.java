@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "",
             "Asks one node, which answers however stuck it is. The exit status is 0 only if new blocks become final, and"
-                    + " else 1, also while the node catches up on old ones, or is a validator that lacks its key or has fallen silent. If no quorum is connected, it waits some seconds to see whether blocks still come."
+                    + " else 1, also while the node catches up on old ones, has a damaged database, or is a validator that lacks its key or has fallen silent. If no quorum is connected, it waits some seconds to see whether blocks still come."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 final class DiagnoseCommand implements Callable<Integer> {
@@ -51,7 +51,7 @@ final class DiagnoseCommand implements Callable<Integer> {
         if (!node.printed(all, terminal)) {
             diagnosis.lines().forEach(terminal::show);
         }
-        return diagnosis.finalizes() ? 0 : 1;
+        return diagnosis.isHealthy() ? 0 : 1;
     }
 
     private static Diagnosis ask(RpcClient client) throws InterruptedException {

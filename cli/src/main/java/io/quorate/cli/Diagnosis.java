@@ -32,6 +32,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     /** So long after the last block, peers from which nothing has come since then count as not connected. */
     private static final long CUT_OFF_MILLIS = 15_000;
 
+    private static final String NOTHING = "nothing";
+
     /** Whether new blocks become final, and this node takes part as it should. */
     boolean finalizes() {
         return health.path("finalizing").asBoolean() && !signing().isFault();
@@ -66,8 +68,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean catchesUp() {
-        boolean hasTarget =
-                health.hasNonNull("syncTarget") && (health.path("healthy").asBoolean() || hasJustStarted());
+        boolean hasTarget = health.hasNonNull("syncTarget")
+                && (health.path("healthy").asBoolean() || is(Progress.CATCHING_UP) || hasJustStarted());
         return !finalizes() && !signing().isFault() && (hasTarget || is(Progress.BEHIND));
     }
 
@@ -88,7 +90,21 @@ record Diagnosis(JsonNode health, JsonNode set) {
         return is(Progress.LEFT_BEHIND) && reasonAndAdvice().length == 2;
     }
 
+    /** Whether the node finalizes and reports no fault of its own, such as a damaged database. */
+    boolean isHealthy() {
+        return finalizes() && health.path("healthy").asBoolean();
+    }
+
     String advice() {
+        List<String> steps = new ArrayList<>();
+        if (!is(Progress.DISK_STALLED) && !chainAdvice().equals(NOTHING)) {
+            steps.add(chainAdvice());
+        }
+        health.path("disk").forEach(problem -> steps.add(text(problem, "remedy")));
+        return steps.isEmpty() ? NOTHING : String.join("; ", steps);
+    }
+
+    private String chainAdvice() {
         if (isLeftBehind()) {
             return reasonAndAdvice()[1];
         }
@@ -142,7 +158,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (isOwnClockWrong()) {
             steps.add("synchronise this machine's clock");
         }
-        return steps.isEmpty() ? "nothing" : String.join("; ", steps);
+        return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
 
     /** The validators that are not connected, for no known reason. */
@@ -182,30 +198,36 @@ record Diagnosis(JsonNode health, JsonNode set) {
         String silent = names(health.path("notVoting"));
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
                 + " the same question (--rpc), and read their logs: a quorum is connected, so most likely one of them has just"
-                + " started and does not sign yet, is far behind, has a full disk, a wrong clock or another error, or is too slow";
+                + " started and does not sign yet, is far behind, has a full or stalled disk, a wrong clock or another error, or is too slow";
     }
 
     List<String> lines() {
+        List<String> lines = new ArrayList<>(chainLines());
+        health.path("disk").forEach(problem -> lines.add("disk        " + text(problem, "problem")));
+        lines.add("to do       " + advice());
+        return lines;
+    }
+
+    private List<String> chainLines() {
+        if (is(Progress.DISK_STALLED)) {
+            // What the node knows of the other validators is as old as the stall.
+            return List.of("This node waits for its disk, so it does not see whether blocks become final.");
+        }
         if (signing() == NodeSigning.STOPPED) {
-            return List.of(
-                    "This node is stopped at height " + text(health, "finalizedHeight")
-                            + ", and its data are only read.",
-                    "to do       " + advice());
+            return List.of("This node is stopped at height " + text(health, "finalizedHeight")
+                    + ", and its data are only read.");
         }
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
             return List.of(
                     "This node cannot catch up, so it does not see whether blocks become final.",
-                    "because     " + reasonAndAdvice()[0],
-                    "to do       " + advice());
+                    "because     " + reasonAndAdvice()[0]);
         }
         if (catchesUp()) {
             // Here too: the validators may have other keys by now.
-            return List.of(
-                    "This node catches up: it is at height " + text(health, "finalizedHeight")
-                            + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "")
-                            + ", and sees then whether blocks become final.",
-                    "to do       " + advice());
+            return List.of("This node catches up: it is at height " + text(health, "finalizedHeight")
+                    + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "")
+                    + ", and sees then whether blocks become final.");
         }
         List<String> lines = new ArrayList<>();
         if (signing() == NodeSigning.SILENCED) {
@@ -258,7 +280,6 @@ record Diagnosis(JsonNode health, JsonNode set) {
                                 + " (reputation " + reputation * 100 / FULL_REPUTATION + "%)");
             }
         }
-        lines.add("to do       " + advice());
         return lines;
     }
 

@@ -8,6 +8,7 @@ import io.quorate.node.snapshot.StoreCheck;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.DatabaseDamage;
 import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
@@ -40,9 +41,7 @@ final class DiskCheck {
             return true;
         } catch (StoreCheck.WrongException e) {
             terminal.show("WRONG: " + e.getMessage());
-            terminal.print(
-                    "to mend it: move " + path.resolve("db") + " away and start the node, which then fetches the chain"
-                            + " from its peers; leave everything else where it is");
+            terminal.print("to replace " + path.resolve("db") + ": " + DatabaseDamage.REPLACE);
             return false;
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);

@@ -101,6 +101,7 @@ record StatusText(String url, JsonNode all) {
     private String activity(JsonNode validator) {
         // The votes that a node gets while it is behind are old ones.
         if (is(Progress.STOPPED)
+                || is(Progress.DISK_STALLED)
                 || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
             return "this node cannot tell what it does now";
         }

@@ -48,6 +48,34 @@ class DiagnosisTest {
     }
 
     @Test
+    void damageIsAFaultThoughBlocksBecomeFinal() {
+        assertThat(diagnosis().isHealthy()).isTrue();
+        health.put("healthy", false)
+                .putArray("disk")
+                .addObject()
+                .put("problem", "damaged")
+                .put("remedy", "replace it");
+
+        assertThat(diagnosis().isHealthy()).isFalse();
+        assertThat(diagnosis().lines())
+                .startsWith("Blocks become final: the newest is 812, 0 s old.")
+                .endsWith("disk        damaged", "to do       replace it");
+    }
+
+    @Test
+    void aNodeThatWaitsForItsDiskBlamesNobodyElse() {
+        health.put("healthy", false).put("finalizing", false).put("progress", "DISK_STALLED");
+        health.putArray("disk").addObject().put("problem", "stalled").put("remedy", "check the disk");
+        lose("bob", 100);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node waits for its disk, so it does not see whether blocks become final.",
+                        "disk        stalled",
+                        "to do       check the disk");
+    }
+
+    @Test
     void aStoppedNodeSaysNothingAboutTheChain() {
         health.put("healthy", false).put("finalizing", false).put("signing", "STOPPED");
         lose("bob", 0);

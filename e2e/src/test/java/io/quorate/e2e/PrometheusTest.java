@@ -328,12 +328,18 @@ class PrometheusTest {
                       - {series: 'disk_free_bytes{instance="a"}', values: 39-1x10}
                       - {series: 'disk_free_bytes{instance="b"}', values: 5x10}
                       - {series: 'validator_clock_offset_seconds{instance="a",validator="b"}', values: 5x10}
+                      - {series: 'storage_damaged_files{instance="a"}', values: 0x10}
+                      - {series: 'storage_damaged_files{instance="b"}', values: 1x10}
+                      - {series: 'storage_stall_seconds{instance="a"}', values: 0x7 20 0 0}
+                      - {series: 'storage_stall_seconds{instance="b"}', values: 20 0x9}
                     promql_expr_test:
                       - expr: count by (alertname, instance, validator, reason) (ALERTS{alertstate="firing"})
                         eval_time: 10m
                         exp_samples:
                           - {labels: '{alertname="ValidatorDoesNotSign",instance="b",reason="silenced"}', value: 1}
                           - {labels: '{alertname="ValidatorMissing",instance="a",validator="b"}', value: 1}
+                          - {labels: '{alertname="DatabaseDamaged",instance="b"}', value: 1}
+                          - {labels: '{alertname="DiskStalled",instance="a"}', value: 1}
                           - {labels: '{alertname="DiskFilling",instance="b"}', value: 1}
                           - {labels: '{alertname="ValidatorClockDrift",validator="b"}', value: 1}
                 """);

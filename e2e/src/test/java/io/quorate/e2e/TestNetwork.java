@@ -21,6 +21,7 @@ final class TestNetwork implements AutoCloseable {
     private final List<Member> members;
     private final Map<Member, NodeProcess> running = new ConcurrentHashMap<>();
     private final Map<Member, Rpc> clients = new ConcurrentHashMap<>();
+    private final Map<Member, List<String>> launchers = new ConcurrentHashMap<>();
 
     TestNetwork(Path directory, String chain, DevelopmentKeys... keys) {
         this.directory = directory;
@@ -52,6 +53,11 @@ final class TestNetwork implements AutoCloseable {
         return clients.computeIfAbsent(member, Member::client);
     }
 
+    /** From now on a validator starts through a program that replaces itself by the node, such as {@code env}. */
+    void launchThrough(Member member, List<String> launcher) {
+        launchers.put(member, launcher);
+    }
+
     /** Starts a validator on the loopback interface with its own metrics port. Does not wait until it answers. */
     void start(Member member) throws IOException {
         start(member, List.of("--listen-addr", "127.0.0.1", "--prometheus-port", String.valueOf(member.metrics())));
@@ -66,7 +72,10 @@ final class TestNetwork implements AutoCloseable {
             words.addAll(List.of("--bootnodes", bootnode.address()));
         }
         words.addAll(more);
-        running.put(member, NodeProcess.start(directory, member.name(), words));
+        running.put(
+                member,
+                NodeProcess.start(
+                        launchers.getOrDefault(member, List.of()), directory, member.name(), ChildJava.MAIN, words));
     }
 
     /** Starts a Byzantine validator with the member's keys, which behaves like a character of the simulator. */

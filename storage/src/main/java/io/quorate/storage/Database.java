@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -45,6 +46,7 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -60,7 +62,7 @@ import org.rocksdb.WriteOptions;
 /**
  * Wraps RocksDB and manages the lifetime of its native objects, since using a closed one would crash the JVM.
  * Thread-safe. Calls after {@link #close} throw {@link IllegalStateException}. After a failed write all further writes
- * fail.
+ * fail. A failed read or compaction is recorded as {@link #damage}, and writes go on.
  */
 final class Database implements AutoCloseable {
     private static final long COLUMN_BUFFER_BYTES = 8L << 20;
@@ -98,6 +100,10 @@ final class Database implements AutoCloseable {
     private final Options tableOptions;
     private final Set<View> views = ConcurrentHashMap.newKeySet();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
+    private final DamageRegistry damage;
+    /** The columns that are not compacted any more, because a compaction failed. */
+    private final Set<Column> uncompacted = ConcurrentHashMap.newKeySet();
+
     private boolean closed;
     private volatile @Nullable StorageException failure;
 
@@ -106,7 +112,9 @@ final class Database implements AutoCloseable {
             Deque<AutoCloseable> natives,
             RocksDB rocks,
             Map<Column, ColumnFamilyHandle> columns,
-            Options tableOptions) {
+            Options tableOptions,
+            DamageRegistry damage) {
+        this.damage = damage;
         this.tableOptions = tableOptions;
         this.directory = directory;
         this.natives = natives;
@@ -128,7 +136,26 @@ final class Database implements AutoCloseable {
      *     start
      */
     static Database open(Path directory, Path libraries, RocksLimits limits) {
-        return open(directory, libraries, limits, RocksDB::open, List.of(Column.values()));
+        RocksLibrary.load(libraries);
+        DamageRegistry damage = new DamageRegistry(directory, true);
+        List<Column> all = List.of(Column.values());
+        try {
+            if (Files.exists(directory.resolve("CURRENT"))) {
+                damage.verifyKnown();
+                try {
+                    open(directory, limits, Mode.RECOVER, all, damage).close();
+                } catch (RocksDBException e) {
+                    if (!damage.confirms(e)) {
+                        throw e;
+                    }
+                    open(directory, limits, Mode.RECOVER_WITHOUT_TABLES, all, damage)
+                            .close();
+                }
+            }
+            return open(directory, limits, Mode.READ_WRITE, all, damage);
+        } catch (RocksDBException e) {
+            throw explained(directory, "open", e);
+        }
     }
 
     /** Opens an existing database without changing it: what only the log holds is read into memory. */
@@ -141,49 +168,72 @@ final class Database implements AutoCloseable {
             List<Column> present = Stream.of(Column.values())
                     .filter(column -> labels.contains(column.toString()))
                     .toList();
-            return open(directory, libraries, limits, RocksDB::openReadOnly, present);
+            return open(directory, limits, Mode.READ_ONLY, present, new DamageRegistry(directory, false));
         } catch (RocksDBException e) {
             throw explained(directory, "open", e);
         }
     }
 
-    private interface Opening {
-        RocksDB open(
-                DBOptions options, String path, List<ColumnFamilyDescriptor> columns, List<ColumnFamilyHandle> handles)
-                throws RocksDBException;
+    private enum Mode {
+        READ_ONLY,
+        /**
+         * Only moves the log into tables. That needs paranoid checks: without them RocksDB skips a damaged record and applies
+         * the later ones, which would leave a gap in the chain.
+         */
+        RECOVER,
+        /** The same, if a table is damaged in a part that RocksDB reads to open it. */
+        RECOVER_WITHOUT_TABLES,
+        /** Without paranoid checks: see {@link BackgroundErrors}. Every read still verifies checksums. The log must be empty. */
+        READ_WRITE
     }
 
     private static Database open(
-            Path directory, Path libraries, RocksLimits limits, Opening opening, List<Column> present) {
+            Path directory, RocksLimits limits, Mode mode, List<Column> present, DamageRegistry damage)
+            throws RocksDBException {
         Deque<AutoCloseable> natives = new ArrayDeque<>();
-        RocksLibrary.load(libraries);
         try {
-            DBOptions options = options(natives, limits);
+            BackgroundErrors errors = keep(natives, new BackgroundErrors());
+            DBOptions options = options(natives, limits, mode);
+            if (mode == Mode.READ_WRITE) {
+                options.setParanoidChecks(false).setListeners(List.of(errors));
+            }
             Cache cache = keep(natives, new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE));
             options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
             Options tableOptions =
                     keep(natives, new Options(options, columnOptions(natives, limits, cache, Column.STATE)));
             List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
             for (Column column : present) {
-                descriptors.add(
-                        new ColumnFamilyDescriptor(column.label(), columnOptions(natives, limits, cache, column)));
+                descriptors.add(new ColumnFamilyDescriptor(
+                        column.label(),
+                        columnOptions(natives, limits, cache, column)
+                                .setDisableAutoCompactions(mode != Mode.READ_WRITE)));
             }
             List<ColumnFamilyHandle> handles = new ArrayList<>();
-            RocksDB rocks = keep(natives, opening.open(options, directory.toString(), descriptors, handles));
+            RocksDB rocks = keep(
+                    natives,
+                    mode == Mode.READ_ONLY
+                            ? RocksDB.openReadOnly(options, directory.toString(), descriptors, handles)
+                            : RocksDB.open(options, directory.toString(), descriptors, handles));
             handles.forEach(handle -> keep(natives, handle));
             Map<Column, ColumnFamilyHandle> columns = new EnumMap<>(Column.class);
             for (Column column : present) {
                 columns.put(column, handles.get(columns.size()));
             }
-            return new Database(directory, natives, rocks, columns, tableOptions);
+            Database database = new Database(directory, natives, rocks, columns, tableOptions, damage);
+            errors.reportTo(database);
+            return database;
         } catch (RocksDBException e) {
             release(natives);
-            throw explained(directory, "open", e);
+            throw e;
         }
     }
 
-    private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits) {
-        return keep(natives, new DBOptions())
+    private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits, Mode mode) {
+        boolean withoutTables = mode == Mode.RECOVER_WITHOUT_TABLES;
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty("open_files_async", Boolean.toString(withoutTables));
+        return keep(natives, DBOptions.getDBOptionsFromProps(withoutSetter))
+                .setSkipStatsUpdateOnDbOpen(withoutTables)
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
@@ -244,7 +294,7 @@ final class Database implements AutoCloseable {
     }
 
     Optional<byte[]> get(Column column, byte[] key) {
-        return whileOpen("read", () -> read(column, key, latest));
+        return reading(column, () -> read(column, key, latest));
     }
 
     /** An entry of a column. */
@@ -259,12 +309,12 @@ final class Database implements AutoCloseable {
      * @param bytes how much to read before ending; at least one entry is read
      */
     List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
-        return whileOpen("read", () -> range(column, from, to, bytes, latest));
+        return reading(column, () -> range(column, from, to, bytes, latest));
     }
 
     /** The last key of a column from one key on and before another one, if there is any. */
     Optional<byte[]> last(Column column, byte[] from, byte[] to) {
-        return whileOpen("read", () -> {
+        return reading(column, () -> {
             try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
                 iterator.seekForPrev(to);
                 if (iterator.isValid() && Arrays.equals(iterator.key(), to)) {
@@ -302,7 +352,7 @@ final class Database implements AutoCloseable {
 
     /** The newest values of a column from a key on, in key order, up to a limit. */
     List<byte[]> from(Column column, byte[] key, int limit) {
-        return whileOpen("read", () -> {
+        return reading(column, () -> {
             List<byte[]> values = new ArrayList<>();
             try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
                 for (iterator.seek(key); iterator.isValid() && values.size() < limit; iterator.next()) {
@@ -446,16 +496,20 @@ final class Database implements AutoCloseable {
 
     /**
      * Rewrites the table files that hold keys of a range, which frees the space of deleted entries. Takes long if the
-     * files are large.
+     * files are large. A column whose compaction has failed is left as it is.
      *
      * @return false if it ended early, because the database is being closed
      */
     boolean compact(Column column, byte[] from, byte[] to) {
         return whileOpen("write to", () -> {
             try {
-                rocks.compactRange(handle(column), from, to, compaction);
+                if (!uncompacted.contains(column)) {
+                    rocks.compactRange(handle(column), from, to, compaction);
+                }
             } catch (RocksDBException e) {
-                if (!compaction.canceled()) {
+                if (BackgroundErrors.isPermanent(e.getStatus())) {
+                    compactionFailed(column, e.getStatus());
+                } else if (!compaction.canceled()) {
                     throw e;
                 }
             }
@@ -470,6 +524,7 @@ final class Database implements AutoCloseable {
         whileOpen("read", () -> {
             try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
                 checkpoint.createCheckpoint(target.toString());
+                damage.saveIn(target);
                 return true;
             } catch (RocksDBException e) {
                 throw new StorageException(
@@ -509,7 +564,7 @@ final class Database implements AutoCloseable {
         }
 
         Optional<byte[]> get(Column column, byte[] key) {
-            return whileOpen("read", () -> {
+            return reading(column, () -> {
                 requireOpen();
                 return read(column, key, at);
             });
@@ -517,7 +572,7 @@ final class Database implements AutoCloseable {
 
         /** Entries as by {@link Database#range}. */
         List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
-            return whileOpen("read", () -> {
+            return reading(column, () -> {
                 requireOpen();
                 return Database.this.range(column, from, to, bytes, at);
             });
@@ -570,12 +625,71 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /** The parts that could not be read. Never waits for the disk. */
+    List<DatabaseDamage> damage() {
+        return damage.all();
+    }
+
+    /** Ends the compactions of a column. That also lifts RocksDB's limit on new tables, at which writes would block. */
+    void compactionFailed(Column column, Status status) {
+        unlessClosing(() -> {
+            if (uncompacted.add(column)) {
+                damage.add(column, String.valueOf(status.getState()), DamageRegistry.provesCorruption(status));
+                rocks.setOptions(
+                        handle(column),
+                        MutableColumnFamilyOptions.builder()
+                                .setDisableAutoCompactions(true)
+                                .build());
+            }
+        });
+    }
+
+    /** Fails all further writes, and those that wait for a flush. */
+    void writeFailed(Status status) {
+        if (failure == null) {
+            failure = explained(directory, "write to", new RocksDBException(status));
+        }
+        unlessClosing(() -> rocks.cancelAllBackgroundWork(false));
+    }
+
+    /** For RocksDB's threads. They must not wait for the lock, as {@link #close} holds it while it waits for them. */
+    private void unlessClosing(Write call) {
+        Lock lock = open.readLock();
+        if (lock.tryLock()) {
+            try {
+                if (!closed) {
+                    call.run();
+                }
+            } catch (RocksDBException e) {
+                failure = explained(directory, "write to", e);
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /** Records that a column holds a wrong value or lacks one, and returns the exception for the reader. */
+    StorageException damaged(Column column, String what) {
+        damage.add(column, what, true);
+        return damaged(what);
+    }
+
     StorageException damaged(String what) {
         return new StorageException("the database " + directory + " is damaged (" + what + ")" + REPAIR);
     }
 
-    private static final String REPAIR = ": move that directory away and start again, and the chain is fetched from "
-            + "peers; leave journal, keystore and journal.id as they are";
+    private static final String REPAIR = ": " + DatabaseDamage.REPLACE;
+
+    private <T> T reading(Column column, Call<T> read) {
+        return whileOpen("read", () -> {
+            try {
+                return read.run();
+            } catch (RocksDBException e) {
+                damage.add(column, String.valueOf(e.getMessage()), DamageRegistry.provesCorruption(e.getStatus()));
+                throw e;
+            }
+        });
+    }
 
     private Optional<byte[]> read(Column column, byte[] key, ReadOptions options) throws RocksDBException {
         return Optional.ofNullable(rocks.get(handle(column), options, key));
@@ -626,15 +740,16 @@ final class Database implements AutoCloseable {
                 explain("write to", change);
                 return true;
             } catch (StorageException e) {
-                failure = e;
-                throw e;
+                // A write that waited for a failed flush learns only that it was cancelled.
+                StorageException first = Objects.requireNonNullElse(failure, e);
+                failure = first;
+                throw first;
             }
         });
     }
 
     private static StorageException explained(Path directory, String what, RocksDBException e) {
-        Status status = e.getStatus();
-        if (status != null && status.getCode() == Status.Code.Corruption) {
+        if (DamageRegistry.provesCorruption(e.getStatus())) {
             return new StorageException(
                     "the database " + directory + " is damaged (" + e.getMessage() + ")" + REPAIR, e);
         }

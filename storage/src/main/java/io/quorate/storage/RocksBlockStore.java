@@ -39,7 +39,7 @@ import java.util.function.Function;
  *
  * <p>If the machine crashes, unsynced commits may be lost: a commit is lost completely, and with all later ones. See
  * {@link BlockStore} for threads. Reading a damaged value throws a {@link StorageException} that tells the operator
- * what to do.
+ * what to do, and shows in {@link #damage}.
  */
 public final class RocksBlockStore implements BlockStore, AutoCloseable {
     static final byte[] CHAIN = "chain".getBytes(StandardCharsets.US_ASCII);
@@ -64,7 +64,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Number of blocks that are not final and are read at a time. */
     private static final int UNFINAL_PAGE = 64;
 
+    private static final String WRITE_TARGET = "the database";
+
     private final Database database;
+    private final PendingWrite pendingWrite = new PendingWrite();
     private final StateIndex index;
     private final RecentState recent;
     private final SyncedHeight synced;
@@ -93,9 +96,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
         this.reclaimed = read(Column.META, RECLAIMED, Records::height).orElse(Height.ZERO);
         this.unreclaimed = removed();
-        this.archived = certificates(Round.GENESIS, 1).stream()
+        this.archived = BlockStore.ifReadable(
+                        () -> certificates(Round.GENESIS, 1).stream().findFirst())
                 .map(certificate -> certificate.round().epoch())
-                .findFirst()
                 .or(() -> head.map(held -> held.epoch().epoch()))
                 .orElse(Epoch.ZERO);
         synced.read().ifPresent(this::checkNotLost);
@@ -259,7 +262,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * {@link #snapshot}, it may stay open for long: it takes no memory. Call it from the thread that commits.
      */
     public void snapshotOnDisk(Consumer<StateView> reader) {
-        recent.beginCheckpoint(reader);
+        pendingWrite.run(WRITE_TARGET, () -> recent.beginCheckpoint(reader));
     }
 
     @Override
@@ -291,9 +294,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             });
             changes.put(Column.RECENT, height, log);
             changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
-            changes.write();
+            pendingWrite.run(WRITE_TARGET, changes::write);
         }
-        recent.commit(block.height(), commit.changes(), log.length);
+        pendingWrite.run(WRITE_TARGET, () -> recent.commit(block.height(), commit.changes(), log.length));
         unsynced = true;
         head = Optional.of(new Head(block, epoch));
         listener.accept(commit);
@@ -304,7 +307,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         try (Database.Changes changes = database.new Changes()) {
             archive(changes, certificates);
             unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
-            changes.write();
+            pendingWrite.run(WRITE_TARGET, changes::write);
         }
         unsynced = true;
     }
@@ -347,10 +350,22 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     @Override
     public void sync() {
         if (unsynced) {
-            database.sync();
+            pendingWrite.run(WRITE_TARGET, () -> {
+                database.sync();
+                head.ifPresent(durable -> synced.write(durable.block().height()));
+            });
             unsynced = false;
-            head.ifPresent(durable -> synced.write(durable.block().height()));
         }
+    }
+
+    /** The write that the committing thread waits for. That thread may run its other writes through it, too. */
+    public PendingWrite pendingWrite() {
+        return pendingWrite;
+    }
+
+    /** The parts of the database that reads or compactions could not read. Any thread may ask; never waits for the disk. */
+    public List<DatabaseDamage> damage() {
+        return database.damage();
     }
 
     /**
@@ -471,15 +486,24 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     private boolean remove(Database.Changes changes, Height height) {
-        Block block = block(height).orElseThrow(() -> database.damaged("block " + height + " is missing"));
+        // A block that cannot be read stays: it may be the last of its epoch, and its keys in the indexes are unknown.
+        Optional<Block> block = BlockStore.ifReadable(() -> removable(height));
+        block.ifPresent(found -> remove(changes, found));
+        return block.isPresent();
+    }
+
+    private Optional<Block> removable(Height height) {
+        Block block =
+                block(height).orElseThrow(() -> database.damaged(Column.BLOCKS, "block " + height + " is missing"));
         boolean lastOfItsEpoch = height.equals(Height.ZERO)
                 || epoch(block.header().epoch().next())
                         .filter(next -> next.block().equals(block.id()))
                         .isPresent();
-        if (lastOfItsEpoch) {
-            return false;
-        }
-        byte[] key = Records.key(height);
+        return lastOfItsEpoch ? Optional.empty() : Optional.of(block);
+    }
+
+    private static void remove(Database.Changes changes, Block block) {
+        byte[] key = Records.key(block.height());
         for (Column column : BY_HEIGHT) {
             changes.delete(column, key);
         }
@@ -487,7 +511,6 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         for (Transaction transaction : block.transactions()) {
             changes.delete(Column.TRANSACTIONS, transaction.id().hash().toBytes());
         }
-        return true;
     }
 
     /** Waits for running reads and closes the database. */
@@ -502,7 +525,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private void pruneCertificates(Database.Changes changes, EpochStart next) {
         Epoch oldest = archived;
         while (next.epoch().number() - oldest.number() > Evidence.WINDOW_EPOCHS
-                && epoch(oldest.next())
+                && readableEpoch(oldest.next())
                         .map(later -> next.time().isAfter(later.time().plus(Evidence.WINDOW)))
                         .orElse(false)) {
             oldest = oldest.next();
@@ -511,6 +534,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             changes.deleteBelow(Column.ARCHIVE, Records.key(new Round(oldest, View.ZERO)));
             archived = oldest;
         }
+    }
+
+    private Optional<EpochStart> readableEpoch(Epoch epoch) {
+        return BlockStore.ifReadable(() -> epoch(epoch));
     }
 
     /** Checks that the commit follows the head, and returns the epoch of the next block. */
@@ -583,7 +610,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         try {
             return reader.apply(bytes);
         } catch (IllegalArgumentException e) {
-            throw database.damaged("a value among its " + column + ": " + e.getMessage());
+            throw database.damaged(column, "a value among its " + column + ": " + e.getMessage());
         }
     }
 

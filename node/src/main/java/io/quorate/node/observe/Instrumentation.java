@@ -10,6 +10,7 @@ import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.storage.PendingWrite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -20,6 +21,8 @@ import java.util.function.Consumer;
 
 /** Connects the node's parts to its metrics, by an observer and by wrappers that count and time. */
 public final class Instrumentation implements AutoCloseable {
+    private static final String JOURNAL = "the signing journal";
+
     private final NodeMetrics metrics;
     private final ValidatorNames names;
     private final Map<MessageKind, long[]> reported = new EnumMap<>(MessageKind.class);
@@ -45,8 +48,8 @@ public final class Instrumentation implements AutoCloseable {
         return new MetricsObserver(metrics, System::nanoTime, names);
     }
 
-    /** Wraps the journal to time its syncs. */
-    public SigningJournal timed(SigningJournal journal) {
+    /** Wraps the journal to time its syncs, and to show its writes in {@code pending}. */
+    public SigningJournal timed(SigningJournal journal, PendingWrite pending) {
         return new SigningJournal() {
             private boolean dirty;
 
@@ -58,14 +61,14 @@ public final class Instrumentation implements AutoCloseable {
             @Override
             public void append(Entry entry) {
                 dirty = true;
-                journal.append(entry);
+                pending.run(JOURNAL, () -> journal.append(entry));
             }
 
             @Override
             public void sync() {
                 if (dirty) {
                     long begin = System.nanoTime();
-                    journal.sync();
+                    pending.run(JOURNAL, journal::sync);
                     metrics.synced(Duration.ofNanos(System.nanoTime() - begin));
                     dirty = false;
                 }
@@ -78,7 +81,7 @@ public final class Instrumentation implements AutoCloseable {
 
             @Override
             public void replace(List<Entry> live) {
-                journal.replace(live);
+                pending.run(JOURNAL, () -> journal.replace(live));
             }
         };
     }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /**
  * All metrics of a node, named as in operations.md, Metrics. Thread-safe. Every method is cheap enough for the replica's thread.
@@ -160,6 +161,21 @@ public final class NodeMetrics implements AutoCloseable {
                 levels.unverifiedBytes());
         peers("inbound", levels.inboundPeers());
         peers("outbound", levels.outboundPeers());
+    }
+
+    /** Registers the gauges of the disk's health. Call once. */
+    public void showDisk(Supplier<DiskHealth> disk) {
+        gauge(
+                "storage.damaged.files",
+                "Files of the database in which damage or an I/O error was found",
+                () -> disk.get().damage().size());
+        gauge(
+                "storage.stall.seconds",
+                "Time for which a stalled disk has blocked the current write; 0 if it is not stalled",
+                () -> disk.get()
+                        .currentStall()
+                        .map(stall -> stall.duration().toSeconds())
+                        .orElse(0L));
     }
 
     private void registerOwnGauges() {

@@ -14,6 +14,8 @@ public enum Progress {
     LEFT_BEHIND,
     /** No block becomes final, and no peer is ahead. */
     STALLED,
+    /** A write to this node's disk does not return, so the node sees nothing of the chain. */
+    DISK_STALLED,
     /** The node does not run: its data are only read. */
     STOPPED;
 

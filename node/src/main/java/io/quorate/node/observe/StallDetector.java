@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public final class StallDetector {
     private final long limitNanos;
     private final LongSupplier nanoClock;
     private final LongSupplier chainClock;
+    private final Supplier<DiskHealth> disk;
     private long height = -1;
     private boolean started;
     /** When the height was last seen to change. */
@@ -56,7 +58,12 @@ public final class StallDetector {
      * @param chainClock the time of a block that would be made now, in milliseconds since 1970
      */
     public StallDetector(
-            ValidatorNames names, Duration blockInterval, LongSupplier nanoClock, LongSupplier chainClock) {
+            ValidatorNames names,
+            Duration blockInterval,
+            LongSupplier nanoClock,
+            LongSupplier chainClock,
+            Supplier<DiskHealth> disk) {
+        this.disk = disk;
         this.names = names;
         this.limitNanos = limitNanos(blockInterval);
         this.nanoClock = nanoClock;
@@ -91,6 +98,14 @@ public final class StallDetector {
     /** Checks for progress: once a second, and before each answer about health, which must not be stale. Thread-safe. */
     public synchronized void check(ReplicaSnapshot snapshot, List<PeerSummary> peers) {
         long now = nanoClock.getAsLong();
+        Optional<DiskHealth.Stall> stall = disk.get().currentStall();
+        if (stall.isPresent()) {
+            // The replica asks nobody for blocks meanwhile, so this time says nothing about its peers.
+            levelNanos = now;
+            reason = Optional.of(stall.get().problem().text());
+            progress = Progress.DISK_STALLED;
+            return;
+        }
         long current = snapshot.head().height().number();
         if (current > height) {
             started = height >= 0;

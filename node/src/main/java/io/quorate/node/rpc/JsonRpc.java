@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.node.transport.Origin;
+import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -286,8 +287,14 @@ public final class JsonRpc {
         return nearest.map(near -> error.with("nearest", near)).orElse(error);
     }
 
-    /** Logs an unexpected exception, and returns the error for the caller. */
+    /** Returns the error for the caller of a call that threw, and logs an unexpected exception. */
     public static RpcError internal(Throwable failure) {
+        if (failure instanceof StorageException || failure.getCause() instanceof StorageException) {
+            // The damage is logged once, however often clients ask for it.
+            return RpcError.of(
+                    ErrorCode.STORAGE_FAILED,
+                    "this node cannot read the requested data from its disk: ask another node");
+        }
         LOG.error("RPC call failed with an unexpected exception", failure);
         return RpcError.of(ErrorCode.INTERNAL_ERROR, "an internal error; the node's log says more");
     }

@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.NodeService.Removal;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.RocksBlockStore;
@@ -124,7 +125,7 @@ final class Maintenance implements AutoCloseable {
     }
 
     private boolean isYounger(Height height, Duration age) {
-        return store.header(height)
+        return BlockStore.ifReadable(() -> store.header(height))
                 .flatMap(header -> store.head()
                         .filter(head -> header.time()
                                 .plus(age)

@@ -6,6 +6,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.observe.DiskHealth;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -209,6 +210,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return parts.names;
+    }
+
+    @Override
+    public DiskHealth disk() {
+        return parts.diskMonitor.health();
     }
 
     @Override

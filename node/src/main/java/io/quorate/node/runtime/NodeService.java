@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.observe.DiskHealth;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -118,6 +119,14 @@ public interface NodeService {
 
     /** Why the node does not follow the chain; empty if it does. */
     Optional<String> unhealthy();
+
+    /** What is wrong with the node's disk. */
+    DiskHealth disk();
+
+    /** Why {@code /health} fails: the node does not follow the chain, or does so with a damaged database. */
+    default Optional<String> healthProblem() {
+        return unhealthy().or(() -> disk().damageProblem().map(DiskHealth.Problem::text));
+    }
 
     /** Why the node should get no traffic, and the next validator should not be restarted yet; empty if it is ready. */
     default Optional<String> notReady() {

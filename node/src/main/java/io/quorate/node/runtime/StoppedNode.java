@@ -9,6 +9,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.observe.DiskHealth;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -57,7 +58,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     private final UnverifiedMemory unverified = new UnverifiedMemory(0);
     private final Genesis genesis;
     private final Resources resources;
-    private final BlockStore store;
+    private final RocksBlockStore store;
     private final ReplicaSnapshot snapshot;
     private final FinalityWaiters finalityWaiters;
     private final ValidatorNames names;
@@ -206,6 +207,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public ValidatorNames names() {
         return names;
+    }
+
+    @Override
+    public DiskHealth disk() {
+        return new DiskHealth(Optional.empty(), store.damage());
     }
 
     @Override

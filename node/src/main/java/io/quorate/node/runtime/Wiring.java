@@ -14,6 +14,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.observe.ClockLog;
+import io.quorate.node.observe.DiskMonitor;
 import io.quorate.node.observe.DiskReserve;
 import io.quorate.node.observe.HaltObserver;
 import io.quorate.node.observe.Instrumentation;
@@ -116,6 +117,7 @@ final class Wiring {
     final StallDetector stallDetector;
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
+    final DiskMonitor diskMonitor;
     /** The time that an idle chain takes for the blocks that pruning keeps. */
     private final Duration keptWhenIdle;
 
@@ -153,8 +155,10 @@ final class Wiring {
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
         this.events = timerThread("events", resources);
-        this.names =
-                new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
+        this.names = new ValidatorNames(
+                genesis,
+                epoch -> BlockStore.ifReadable(() -> store.epoch(epoch)).map(BlockStore.EpochStart::set),
+                store::state);
         this.votingActivity = new VotingActivity(names::set, genesis.blockInterval(), System::nanoTime);
         this.notarizing = new NotarizingActivity(names::set, System::nanoTime);
         this.leaderClocks = new LeaderClocks(names::set, keys.validator()::holds, InstantSource.system());
@@ -176,6 +180,7 @@ final class Wiring {
         this.keptWhenIdle =
                 genesis.blockInterval().multipliedBy(config.storage().kept().orElse(0));
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
+        this.diskMonitor = new DiskMonitor(store.pendingWrite()::current, store::damage);
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
         LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
@@ -188,7 +193,8 @@ final class Wiring {
                 network::validator,
                 transaction -> diskReserve.isReached()
                         || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
-                        || store.locate(transaction.id()).isPresent(),
+                        || BlockStore.ifReadable(() -> store.locate(transaction.id()))
+                                .isPresent(),
                 isValidator,
                 shedding::factor,
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
@@ -198,7 +204,8 @@ final class Wiring {
                 names,
                 genesis.blockInterval(),
                 System::nanoTime,
-                () -> System.currentTimeMillis() - leaderClocks.offsets().own().toMillis());
+                () -> System.currentTimeMillis() - leaderClocks.offsets().own().toMillis(),
+                diskMonitor::health);
         BacklogLimit backlog = new BacklogLimit(
                 MEMPOOL.transactions(), () -> published.snapshot().aheadOfClient(), System::nanoTime);
         this.transactionIntake = new TransactionIntake(
@@ -207,7 +214,7 @@ final class Wiring {
                 events,
                 backlog::isFull,
                 () -> stallDetector.progress() == Progress.LEFT_BEHIND,
-                id -> store.locate(id).isPresent());
+                id -> BlockStore.ifReadable(() -> store.locate(id)).isPresent());
         this.finalityWaiters = new FinalityWaiters(store, events);
         this.maintenance = resources.add(new Maintenance(
                 store, new Snapshots(base, store, genesis.chain()), finalityWaiters::durable, config.storage()));
@@ -264,7 +271,7 @@ final class Wiring {
                 rateLimiter,
                 timers,
                 store,
-                instruments.timed(journal),
+                instruments.timed(journal, store.pendingWrite()),
                 Ledger.of(genesis, votes, SignatureSchemes.ed25519()),
                 keys.validator(),
                 Optional.of(keys.account().signer()),
@@ -275,6 +282,7 @@ final class Wiring {
         resources.add(replicaThread::stop);
 
         instruments.metrics().show(levels());
+        instruments.metrics().showDisk(diskMonitor::health);
         onEpoch();
         var unusedAtStart = chooseVotingKey();
         resources.add(network);
@@ -295,6 +303,9 @@ final class Wiring {
         replicaThread.start();
         var unused = events.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        long diskInterval = DiskMonitor.INTERVAL.toMillis();
+        var unusedForDisk = timerThread("disk-monitor", resources)
+                .scheduleWithFixedDelay(diskMonitor::sample, 0, diskInterval, TimeUnit.MILLISECONDS);
         long pause = LoadShedding.INTERVAL.toMillis();
         var unusedToo = timerThread("load", resources)
                 .scheduleWithFixedDelay(shedding::sample, pause, pause, TimeUnit.MILLISECONDS);

@@ -6,6 +6,7 @@ import io.quorate.node.snapshot.SnapshotContent.Part;
 import io.quorate.node.snapshot.SnapshotContent.Query;
 import io.quorate.node.snapshot.SnapshotContent.Request;
 import io.quorate.protocol.gossip.ServingQuota;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.Network;
@@ -188,7 +189,7 @@ public final class SnapshotServer implements AutoCloseable {
         long height = block.height().number();
         return height > 0
                 && height % interval == 0
-                && store.header(new Height(height - interval))
+                && BlockStore.ifReadable(() -> store.header(new Height(height - interval)))
                         .filter(before -> height > interval)
                         .filter(before -> before.time().millis() / MINUTE_MILLIS
                                 == block.header().time().millis() / MINUTE_MILLIS)

@@ -20,6 +20,13 @@ export function judged(health, view) {
   if (health.signing === 'STOPPED') {
     return { level: 'warn', verdict: 'This node is stopped', why: 'Its data are only read. Ask a running node about the chain.' };
   }
+  const disk = (health.disk ?? []).map(({ problem }) => sentence(problem)).join(' ');
+  if (health.progress === 'DISK_STALLED') {
+    return { level: 'bad', verdict: 'This node waits for its disk', why: disk };
+  }
+  if (disk !== '' && !health.healthy && (health.progress === 'FINALIZING' || health.progress === 'CATCHING_UP')) {
+    return { level: 'bad', verdict: 'This node cannot read all its data', why: `${disk} quorate diagnose says what to do.` };
+  }
   // A node that is behind knows only an old validator set, and nothing of today's blocks.
   if (health.progress === 'LEFT_BEHIND' || health.progress === 'BEHIND') {
     return { level: health.progress === 'BEHIND' ? 'warn' : 'bad', verdict: 'This node is behind', why: sentence(health.reason) };
@@ -48,6 +55,7 @@ export function judged(health, view) {
   const clocks = health.wrongClocks.map(label).join(', ');
   const troubles = [
     missing.trim(),
+    disk,
     silent === '' ? '' : `Connected, but not voting: ${silent}.`,
     clocks === '' ? '' : `Wrong clock: ${clocks}.`,
   ].filter((trouble) => trouble !== '');

@@ -23,6 +23,7 @@ final class MetricsFixture {
                 () -> 2,
                 () -> 1_000,
                 () -> 0));
+        metrics.showDisk(() -> DiskHealth.GOOD);
         return metrics;
     }
 

@@ -54,6 +54,8 @@ class NodeMetricsTest {
             "gossip_duplicates_total",
             "peer_bans_total",
             "storage_sync_seconds_bucket",
+            "storage_damaged_files",
+            "storage_stall_seconds",
             "signature_verifications_total",
             "messages_dropped_total",
             "jvm_memory_used_bytes",

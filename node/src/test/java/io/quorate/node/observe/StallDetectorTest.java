@@ -47,11 +47,13 @@ class StallDetectorTest {
     private final LogCapture log = new LogCapture("quorate.consensus");
     private long nanos = Long.MAX_VALUE - 1_000;
     private long ageMillis;
+    private DiskHealth disk = DiskHealth.GOOD;
     private final StallDetector detector = new StallDetector(
             new ValidatorNames(GENESIS, sets::get, () -> key -> Optional.empty()),
             GENESIS.blockInterval(),
             () -> nanos,
-            () -> BLOCK_MILLIS + ageMillis);
+            () -> BLOCK_MILLIS + ageMillis,
+            () -> disk);
 
     @AfterEach
     void close() {
@@ -183,6 +185,20 @@ class StallDetectorTest {
     }
 
     @Test
+    void aStalledDiskIsNotBlamedOnThePeers() {
+        PeerSummary ahead = peerAt(900, Optional.of("bob"));
+        disk = new DiskHealth(
+                Optional.of(new DiskHealth.Stall("the database", Duration.ofSeconds(30), Optional.empty())), List.of());
+        assertThat(reasonAmong(7, ahead)).startsWith("the disk is stalled");
+        assertThat(detector.progress()).isEqualTo(Progress.DISK_STALLED);
+
+        disk = DiskHealth.GOOD;
+        detector.check(at(7, VOTES, Optional.empty()), List.of(ahead));
+        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
+        assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
     void peersThatHaveJustConnectedGetTimeToSendBlocks() {
         assertThat(reasonAmong(7)).startsWith("no block became final");
 
@@ -309,7 +325,8 @@ class StallDetectorTest {
                 new ValidatorNames(GENESIS, sets::get, () -> key -> Optional.empty()),
                 Duration.ofMinutes(1),
                 () -> nanos,
-                () -> BLOCK_MILLIS);
+                () -> BLOCK_MILLIS,
+                () -> disk);
         slow.check(at(5, VOTES, Optional.empty()), List.of());
         slow.check(at(6, VOTES, Optional.empty()), List.of());
         advance(179);

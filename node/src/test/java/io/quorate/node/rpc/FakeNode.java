@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
+import io.quorate.node.observe.DiskHealth;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
@@ -511,6 +512,11 @@ public final class FakeNode implements NodeService, BlockStore {
     /** Lets the disk be nearly full from now on. */
     public void fillDisk() {
         diskLow = true;
+    }
+
+    @Override
+    public DiskHealth disk() {
+        return DiskHealth.GOOD;
     }
 
     @Override

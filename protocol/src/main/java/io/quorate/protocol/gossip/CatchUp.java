@@ -360,7 +360,9 @@ public final class CatchUp {
     }
 
     private boolean isFinal(Height height, BlockId block) {
-        return store.header(height).filter(header -> !header.id().equals(block)).isEmpty();
+        return BlockStore.ifReadable(() -> store.header(height))
+                .filter(header -> !header.id().equals(block))
+                .isEmpty();
     }
 
     private void penalizeFalseBlock(PeerId peer, Height height) {
@@ -378,21 +380,20 @@ public final class CatchUp {
         int bytes = 0;
         long cost = 0;
         int certificates = 0;
-        Height height = asked.from();
         for (int i = 0; i < Math.min(asked.count(), RANGE) && bytes < Message.RangeRequest.MAX_BYTES; i++) {
-            Optional<Block> block = store.block(height);
+            Height height = asked.from().plus(i);
+            Optional<Block> block = BlockStore.ifReadable(() -> store.block(height));
             if (block.isEmpty() || certificates >= CERTIFICATES_BYTES) {
                 break;
             }
             // The first block needs a proof, however many blocks from it on have no finalization of their own.
             Optional<Certificate> finalization = i == 0 && !store.oldest().isAfter(height)
-                    ? store.finalizationFrom(height)
-                    : store.finalization(height);
+                    ? BlockStore.ifReadable(() -> store.finalizationFrom(height))
+                    : BlockStore.ifReadable(() -> store.finalization(height));
             network.send(peer, new Message.BlockResponse(block.get(), finalization));
             bytes += block.get().header().bodySize();
             cost += BLOCK_COST_BYTES;
             certificates += finalization.map(Certificate::signatureBytes).orElse(0);
-            height = height.next();
         }
         return cost + certificates + bytes;
     }

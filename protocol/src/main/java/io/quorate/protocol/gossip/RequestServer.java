@@ -86,7 +86,7 @@ public final class RequestServer {
 
     /** The finalization of the previous epoch's last block. */
     private Optional<Certificate> boundary(ConsensusState state) {
-        return store.finalization(state.epoch().height());
+        return BlockStore.ifReadable(() -> store.finalization(state.epoch().height()));
     }
 
     /** A peer asks for the certificates of a round, or else for its votes. */
@@ -118,7 +118,7 @@ public final class RequestServer {
                 .block(request.block())
                 .or(() -> {
                     charge(from, leastForStored(from));
-                    return store.block(request.block());
+                    return BlockStore.ifReadable(() -> store.block(request.block()));
                 })
                 .ifPresent(block -> {
                     Optional<Certificate> finalization = ownFinalization(block);
@@ -129,7 +129,7 @@ public final class RequestServer {
     }
 
     private Optional<Certificate> ownFinalization(Block block) {
-        return store.finalization(block.height())
+        return BlockStore.ifReadable(() -> store.finalization(block.height()))
                 .filter(certificate -> certificate.subject().block().equals(block.id()));
     }
 

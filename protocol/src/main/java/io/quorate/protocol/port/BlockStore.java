@@ -16,6 +16,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -27,8 +28,26 @@ import java.util.stream.LongStream;
  *
  * <p>Reads may come from any thread and see whole commits only. {@link #commit}, {@link #archive} and {@link #sync} must
  * be called from the replica's thread. Any failure to write throws {@link StorageException}, after which the caller must stop.
+ *
+ * <p>A read of damaged data throws it too, but the store stays usable and itself reports the damage to the operator. The
+ * replica needs only the state, the head with its epoch and finalization, and what is not final yet. All else is history,
+ * which it must read through {@link #ifReadable}.
  */
 public interface BlockStore {
+    /**
+     * Reads history for a caller that can do without it, as if damaged data had been pruned. Not for answers to clients,
+     * which would take an empty one for "does not exist".
+     *
+     * @param read must only read from a store
+     */
+    static <T> Optional<T> ifReadable(Supplier<Optional<T>> read) {
+        try {
+            return read.get();
+        } catch (StorageException e) {
+            return Optional.empty();
+        }
+    }
+
     /** The highest finalized block, and the epoch of the next one; empty before genesis. */
     Optional<Head> head();
 

@@ -331,7 +331,7 @@ final class ConsensusEffects implements Effects {
 
     @Override
     public boolean isFinal(BlockId block) {
-        return replicaPorts.store().block(block).isPresent();
+        return BlockStore.ifReadable(() -> replicaPorts.store().block(block)).isPresent();
     }
 
     @Override

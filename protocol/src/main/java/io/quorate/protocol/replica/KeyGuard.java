@@ -6,6 +6,7 @@ import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.consensus.Consensus;
 import io.quorate.protocol.gossip.HistoryRelay;
 import io.quorate.protocol.gossip.Peers;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -143,7 +144,7 @@ final class KeyGuard {
             Optional<Block> block = consensus
                     .state()
                     .block(subject.block())
-                    .or(() -> replicaPorts.store().block(subject.block()));
+                    .or(() -> BlockStore.ifReadable(() -> replicaPorts.store().block(subject.block())));
             if (block.isPresent()) {
                 unexplainedVotes.remove(subject);
                 if (startup.isTooNewForEarlierProcess(block.get().header().time())) {

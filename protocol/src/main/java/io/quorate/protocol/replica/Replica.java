@@ -167,7 +167,7 @@ public final class Replica implements Ingress.Knowledge {
         EpochSets sets = EpochSets.of(later.epoch(), later.set());
         for (long number = current - 1; number >= 0; number--) {
             Epoch epoch = new Epoch(number);
-            Optional<BlockStore.EpochStart> start = store.epoch(epoch);
+            Optional<BlockStore.EpochStart> start = BlockStore.ifReadable(() -> store.epoch(epoch));
             // An epoch ends with the block that the next one begins with.
             boolean passed = head.block().header().time().isAfter(later.time().plus(Evidence.WINDOW))
                     && current - number > Evidence.WINDOW_EPOCHS;

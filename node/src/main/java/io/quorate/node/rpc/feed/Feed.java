@@ -6,6 +6,7 @@ import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Height;
 import java.util.List;
 import java.util.Optional;
@@ -170,6 +171,12 @@ public final class Feed implements AutoCloseable {
                         more.set(true);
                     }
                 });
+            } catch (StorageException e) {
+                subscriber
+                        .peer()
+                        .close(
+                                INTERNAL_ERROR,
+                                "this node cannot read the next block from its disk: subscribe at another node");
             } catch (RuntimeException e) {
                 LOG.error("cannot notify a subscriber", e);
                 subscriber.peer().close(INTERNAL_ERROR, "a fault of the node");

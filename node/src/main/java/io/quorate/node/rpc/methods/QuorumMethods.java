@@ -78,16 +78,18 @@ final class QuorumMethods {
     }
 
     private record Health(
-            @Doc("whether the node follows the chain") boolean healthy,
+            @Doc("whether the node follows the chain, and knows of no damage in its database")
+            boolean healthy,
+
             @Doc("why the node is not healthy") Optional<String> reason,
 
-            @Doc("healthy, not catching up, and signing if it is a validator")
+            @Doc("following the chain, not catching up, and signing if it is a validator")
             boolean ready,
 
             @Doc("whether new blocks become final; false while this node catches up on old ones")
             boolean finalizing,
 
-            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED or STOPPED")
+            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED, DISK_STALLED or STOPPED")
             String progress,
 
             @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
@@ -131,8 +133,15 @@ final class QuorumMethods {
 
             @Doc("other validators whose clocks are wrong") List<WrongClock> wrongClocks,
 
+            @Doc("damage in this node's database, and a stall of its disk now or in the last 10 minutes")
+            List<DiskProblem> disk,
+
             @Doc("the height that this node is catching up to")
             Optional<Long> syncTarget) {}
+
+    private record DiskProblem(
+            @Doc("what is wrong, in words") String problem,
+            @Doc("what to do") String remedy) {}
 
     private record SilentValidator(
             Members.Validator member,
@@ -180,7 +189,7 @@ final class QuorumMethods {
             }
         }
         LeaderClocks.Offsets clocks = node.clocks();
-        Optional<String> reason = node.unhealthy();
+        Optional<String> reason = node.healthProblem();
         Progress progress = node.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
                 ? snapshot.round().view().number()
@@ -217,6 +226,9 @@ final class QuorumMethods {
                 silent,
                 clocks.own().toMillis(),
                 wrong(set, clocks),
+                node.disk().problems().stream()
+                        .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
+                        .toList(),
                 snapshot.syncTarget());
     }
 

@@ -83,7 +83,7 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
-                new Probe(node, workers, node::unhealthy),
+                new Probe(node, workers, node::healthProblem),
                 new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
                 new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding)),
                 rpc,

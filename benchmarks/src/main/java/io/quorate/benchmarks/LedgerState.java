@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import java.util.Arrays;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -43,7 +44,7 @@ final class LedgerState {
 
     private static final SignatureScheme ED25519 = SignatureSchemes.ed25519();
     private static final Signature UNCHECKED = Signature.of(new byte[64]);
-    private static final long BLOCK_MILLIS = 100;
+    static final long BLOCK_MILLIS = 100;
     private static final long STAKE = 100;
 
     /** Cache of derived public keys: each benchmark setup needs the same ten thousand. */
@@ -133,13 +134,13 @@ final class LedgerState {
         return new BlockTime((height + 1) * BLOCK_MILLIS);
     }
 
-    Transaction transaction(PublicKey sender, Operation operation) {
+    Transaction transaction(PublicKey sender, Operation... operations) {
         return new Transaction.Draft(
                         genesis.chain(),
                         sender,
                         new Transaction.Salt(1, salt++),
                         time().plus(Duration.ofMinutes(30)),
-                        List.of(operation.encode()))
+                        Arrays.stream(operations).map(Operation::encode).toList())
                 .signed(UNCHECKED);
     }
 
@@ -152,15 +153,23 @@ final class LedgerState {
         return execute(transactions, false);
     }
 
-    private Execution execute(List<Transaction> transactions, boolean lastOfEpoch) {
-        BlockContext context = new BlockContext(
+    /** Executes as many of the first transactions as the work limit allows, without changing the state. */
+    Execution propose(List<Transaction> transactions) {
+        return (Execution) ledger.propose(read(), context(false), transactions);
+    }
+
+    private BlockContext context(boolean lastOfEpoch) {
+        return new BlockContext(
                 new Height(height + 1),
                 epoch,
                 time(),
                 set,
                 new ValidatorIndex((int) (height % set.size())),
                 lastOfEpoch);
-        Application.Outcome outcome = ledger.execute(read(), context, transactions);
+    }
+
+    private Execution execute(List<Transaction> transactions, boolean lastOfEpoch) {
+        Application.Outcome outcome = ledger.execute(read(), context(lastOfEpoch), transactions);
         if (outcome instanceof Execution execution) {
             return execution;
         }
@@ -173,9 +182,9 @@ final class LedgerState {
      * @throws IllegalStateException if a transaction fails
      */
     void run(List<Transaction> transactions) {
-        for (int from = 0; from < transactions.size(); from += 1_000) {
-            Execution execution =
-                    execute(new ArrayList<>(transactions.subList(from, Math.min(transactions.size(), from + 1_000))));
+        for (int from = 0; from < transactions.size(); ) {
+            Execution execution = propose(transactions.subList(from, Math.min(transactions.size(), from + 1_000)));
+            from += execution.receipts().size();
             requireAllOk(execution);
             add(execution);
         }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The work on decisions that a block does before its transactions: closes decisions whose deadline has passed, and
+ * The work on decisions that a block does beside its transactions: closes decisions whose deadline has passed, and
  * drops votes of pruned decisions. Each block does a bounded amount of both.
  *
  * <p>A backlog does not show in a decision's status, result or votes, nor in who may still act on it. It does delay the
@@ -32,6 +32,12 @@ final class DecisionUpkeep implements Prunings.Released {
      */
     static final int CLOSINGS = 100;
 
+    /** Number of parts of pruned decisions that every block drops. */
+    private static final int DROPPED_PARTS = 256;
+
+    /** Number of parts between two readings of the meter. */
+    private static final int PARTS_PER_STEP = 32;
+
     private final Overlay state;
     private final BlockContext block;
     private final DecisionEnd end;
@@ -43,13 +49,22 @@ final class DecisionUpkeep implements Prunings.Released {
     }
 
     /**
-     * Does the work of one block.
+     * Does the work that comes before the transactions, and does not depend on them.
      *
-     * @param maxBytes it stops early once the changes are larger; the block is then invalid
+     * @return whether a backlog of pruned votes remains
      */
-    void run(List<Transaction> transactions, long maxBytes) {
+    boolean beginBlock() {
         closeOverdue();
-        Prunings.advance(state, transactions, maxBytes, this);
+        return Prunings.advance(state, DROPPED_PARTS, this);
+    }
+
+    /** Drops pruned votes until none are left, or a step has reached this much work. */
+    void dropBacklog(long work) {
+        long until = state.meter().used() + work;
+        boolean remaining = true;
+        while (remaining && state.meter().used() < until) {
+            remaining = Prunings.advance(state, PARTS_PER_STEP, this);
+        }
     }
 
     private void closeOverdue() {

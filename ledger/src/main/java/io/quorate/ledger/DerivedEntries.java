@@ -17,8 +17,9 @@ import java.util.function.Consumer;
  * cover derived entries, so a node must not take them from others. Give it each proven entry once, in the order of the
  * keys. Not thread-safe.
  *
- * <p>The result behaves like the original. Only the order in which accounts with stake are listed is another: it is
- * that of their keys.
+ * <p>The entries equal the original ones, with three exceptions on which no rule and no price depends: the heap of
+ * deadlines has another layout, the indexes of pruned decisions are left out, and queries list the accounts with stake
+ * in the order of their keys.
  */
 public final class DerivedEntries {
     /** The first key that this class recreates. */

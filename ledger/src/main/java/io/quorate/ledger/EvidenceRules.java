@@ -83,13 +83,16 @@ final class EvidenceRules {
     static Result submit(OperationContext context, SubmitEvidence operation) {
         Evidence evidence = operation.evidence();
         ValidatorSet set = check(context.state(), context.block().time(), evidence);
+        // Certificates with more signers than the set has members are rejected unchecked.
+        int votes = Math.min(evidence.votes().size(), 2 * set.size());
+        context.chargeSignatures(votes + (evidence instanceof Evidence.InvalidTransaction ? 1 : 0));
         Verdict<Evidence> verdict = context.rules()
                 .verifier()
                 .evidence(evidence, EpochSets.of(evidence.round().epoch(), set));
         if (verdict instanceof Verdict.Rejected<Evidence>) {
             throw FailureReason.INVALID_EVIDENCE.refusal();
         }
-        return new Punishment(context, evidence, set, new ArrayList<>()).run();
+        return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>()).run();
     }
 
     private static ValidatorAccount account(ReadableState state, ValidatorSet set, ValidatorIndex validator) {
@@ -97,7 +100,7 @@ final class EvidenceRules {
     }
 
     /** Applies the penalties for one piece of evidence. */
-    private record Punishment(OperationContext context, Evidence evidence, ValidatorSet set, List<Slash> slashes) {
+    private record Punishment(OperationContext context, Evidence evidence, Hash hash, ValidatorSet set, List<Slash> slashes) {
         Result run() {
             Staking staking = context.rules().staking();
             Epoch epoch = evidence.round().epoch();
@@ -150,17 +153,13 @@ final class EvidenceRules {
                     evidence.round(),
                     new VotingPower(penalty),
                     left,
-                    hash(),
+                    hash,
                     context.block().height(),
                     context.block().time(),
                     context.transactionId());
             SlashRecords.add(context.state(), slash);
             slashes.add(slash);
             report(jailed, slash);
-        }
-
-        private Hash hash() {
-            return Sha256.hash(StoredForms.encode(evidence));
         }
 
         private void report(ValidatorAccount account, Slash slash) {

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.Operation.RevealBallot;
@@ -61,8 +62,8 @@ public final class Ledger implements Application {
     /** Bounds the lookups that a node does for each submitted transaction, even for refused ones. */
     static final int MAX_REVEALED = 16;
 
-    /** Refusal: a block goes on after its changes and results have exceeded {@link #MAX_RESULT_BYTES}. */
-    public static final String TOO_MANY_RESULTS = "TOO_MANY_RESULTS";
+    /** Refusal: the transactions of a block exceed its work limit. */
+    public static final String BLOCK_WORK_EXCEEDED = "BLOCK_WORK_EXCEEDED";
 
     /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
     public static final String TOO_LONG = "TOO_LONG";
@@ -120,20 +121,13 @@ public final class Ledger implements Application {
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
     /**
-     * No transaction of a valid block follows changes and results of more than this size, unless it is the only one. The limits in the header
-     * do not bound them: a vote of 20 bytes may rewrite a decision of 4 KiB, and return its value. All nodes must count alike,
-     * so a change to {@link Overlay#bytes} or {@link Receipt#footprint} is a change to the protocol.
+     * Maximum work of the transactions of a block, in the units of {@link Price}. The limits in the header do not bound
+     * it: a vote of 20 bytes may rewrite a decision of 4 KiB, and return its value.
      */
-    static final long MAX_RESULT_BYTES = 24L << 20;
+    public static final long MAX_BLOCK_WORK = 200_000_000;
 
-    /** A leader ends its block at half of the limit, so that the shorter block is valid whatever it changes. */
-    private static final long PROPOSED_BYTES = MAX_RESULT_BYTES / 2;
-
-    /**
-     * A leader also ends its block at this much {@link Overlay#work}. An operation may read a thousand instances, and one
-     * that fails has no changes.
-     */
-    private static final long PROPOSED_WORK = 50_000;
+    /** Maximum work of a transaction. It is below half of a block's, so that every transaction can begin any block. */
+    public static final long MAX_TRANSACTION_WORK = MAX_BLOCK_WORK / 4;
 
     private final LedgerRules rules;
 
@@ -166,8 +160,8 @@ public final class Ledger implements Application {
     public Execution genesis(Genesis genesis) {
         return genesis.restart()
                 .map(restart -> new Execution(
-                        restart.stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators()))
-                .orElseGet(() -> executed(firstEntries(genesis), List.of(), List.of(), genesis.validators()));
+                        restart.stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0))
+                .orElseGet(() -> executed(firstEntries(genesis), genesis.validators()));
     }
 
     /** The entries that follow from a genesis file alone. */
@@ -197,7 +191,7 @@ public final class Ledger implements Application {
 
     @Override
     public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
-        return execute(true, parent, context, Prunings.affordable(parent, transactions));
+        return execute(true, parent, context, transactions);
     }
 
     /** @param proposing whether the block may end before its last transaction */
@@ -220,38 +214,16 @@ public final class Ledger implements Application {
                         "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence"));
             }
         }
-        Overlay overlay = new Overlay(parent);
-        TransactionWindow.advance(overlay, context.time(), transactions);
-        PastSets.prune(overlay, context.time()).forEach(epoch -> SlashRecords.forget(overlay, epoch));
-        Production.count(overlay, context.epoch(), context.proposer());
-        List<Event> events = new ArrayList<>();
-        // A block of one transaction is never too large, so that every transaction fits into some block.
-        long maxBytes = transactions.size() > 1 ? MAX_RESULT_BYTES : Long.MAX_VALUE;
-        new DecisionUpkeep(overlay, context, events).run(transactions, maxBytes);
-        TransactionExecutor executor = new TransactionExecutor(overlay, rules, context, events);
-        List<Receipt> receipts = new ArrayList<>(transactions.size());
-        long receiptBytes = 0;
+        BlockExecutor block = new BlockExecutor(parent, rules, context);
         for (Transaction transaction : transactions) {
-            long bytes = overlay.bytes() + receiptBytes;
-            boolean full = bytes > PROPOSED_BYTES || overlay.work() > PROPOSED_WORK;
-            if (proposing && full && !receipts.isEmpty()) {
-                // The steps above depend on all transactions of the block, so the shorter block begins anew.
-                return execute(parent, context, transactions.subList(0, receipts.size()));
+            if (!block.tryInclude(transaction)) {
+                return proposing
+                        ? block.finish()
+                        : new Outcome.Invalid(new Refusal(BLOCK_WORK_EXCEEDED,
+                                transaction + " takes the block over its limit of " + block.limit() + " units of work"));
             }
-            if (bytes > maxBytes) {
-                return new Outcome.Invalid(new Refusal(
-                        TOO_MANY_RESULTS,
-                        "the block goes on after " + receipts.size() + " transactions with " + bytes
-                                + " bytes of changes and results, at most " + maxBytes));
-            }
-            Receipt receipt = executor.execute(transaction);
-            receipts.add(receipt);
-            receiptBytes += 2 * receipt.footprint(); // events repeat the results
         }
-        ValidatorSet next = context.lastOfEpoch()
-                ? new EpochEnd(overlay, context, rules.staking(), events).run()
-                : context.validators();
-        return executed(overlay, receipts, events, next);
+        return block.finish();
     }
 
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
@@ -370,7 +342,7 @@ public final class Ledger implements Application {
         }
     }
 
-    private static Execution executed(Overlay overlay, List<Receipt> receipts, List<Event> events, ValidatorSet next) {
-        return new Execution(StateTree.update(overlay), new StateChanges(overlay.changes()), receipts, events, next);
+    private static Execution executed(Overlay overlay, ValidatorSet next) {
+        return new Execution(StateTree.update(overlay), new StateChanges(overlay.changes()), List.of(), List.of(), next, 0);
     }
 }

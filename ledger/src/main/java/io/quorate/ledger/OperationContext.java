@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.accounts.Summary;
@@ -53,6 +54,12 @@ record OperationContext(
             throw FailureReason.STATE_QUOTA_EXCEEDED.refusal(Detail.of(limits.bytes()));
         }
         now.store(state, sender());
+    }
+
+    /** Charges for checks of signatures or keys, before they run: a cache or an early failure does not lower the price. */
+    void chargeSignatures(int count) {
+        boolean postQuantum = rules.votes().publicKeyLength() > Texts.ACCOUNT_BYTES;
+        state.meter().charge(postQuantum ? Price.POST_QUANTUM_SIGNATURE : Price.SIGNATURE, count);
     }
 
     void release(PublicKey holder, Usage negative) {

@@ -35,6 +35,7 @@ final class StakingRules {
         if (owner.filter(other -> !other.equals(account.account())).isPresent()) {
             throw FailureReason.KEY_TAKEN.refusal();
         }
+        context.chargeSignatures(2); // the key and its proof
         SignatureScheme votes = context.rules().votes();
         if (!votes.isCanonicalKey(key)) {
             throw FailureReason.INVALID_KEY.refusal();
@@ -88,6 +89,7 @@ final class StakingRules {
         if (ConsensusKeys.owner(context.state(), key).isPresent()) {
             throw FailureReason.NEW_KEY_TAKEN.refusal();
         }
+        context.chargeSignatures(3); // the new key and both proofs
         SignatureScheme votes = context.rules().votes();
         if (!votes.isCanonicalKey(key)) {
             throw FailureReason.INVALID_NEW_KEY.refusal();

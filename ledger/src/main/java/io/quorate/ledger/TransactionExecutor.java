@@ -1,5 +1,9 @@
 package io.quorate.ledger;
 
+import io.quorate.protocol.port.ReadableState;
+import java.nio.charset.StandardCharsets;
+import io.quorate.ledger.work.WorkMeter;
+import io.quorate.ledger.work.Price;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.DeleteValue;
@@ -22,15 +26,32 @@ import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Executes the transactions of a block in order. Each applies all of its operations or none. Used for one block.
- *
- * @param events the list that new events are added to
- */
-record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block, List<Event> events) {
-    Receipt execute(Transaction transaction) {
+/** Executes single transactions under the work limit of a transaction, without changing the state. */
+record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext block) {
+    /**
+     * What a transaction does if its block includes it. A failed one has work, but neither changes nor events.
+     */
+    record Effect(Receipt receipt, long work, Overlay changes, List<Event> events) {}
+
+    Effect execute(Transaction transaction) {
+        // The size of the validator set bounds the work of evidence, and no fault may be too large to punish.
+        WorkMeter meter = Ledger.accuses(transaction) ? WorkMeter.unlimited() : new WorkMeter(Ledger.MAX_TRANSACTION_WORK);
+        OperationContext context = new OperationContext(new Overlay(state, meter), rules, block, transaction, new ArrayList<>());
+        Receipt receipt = decodeAndApply(context);
+        return receipt instanceof Receipt.Ok
+                ? new Effect(receipt, meter.used(), context.state(), context.events())
+                : new Effect(receipt, meter.used(), new Overlay(state), List.of());
+    }
+
+    private Receipt decodeAndApply(OperationContext context) {
+        Transaction transaction = context.transaction();
+        WorkMeter meter = context.state().meter();
+        // The limits on a transaction's size keep these charges below its work limit.
+        meter.charge(Price.TRANSACTION);
         List<Operation> operations = new ArrayList<>(transaction.operations().size());
         for (byte[] bytes : transaction.operations()) {
+            meter.charge(Price.OPERATION);
+            meter.charge(Price.BYTE_READ, bytes.length);
             try {
                 operations.add(decode(bytes));
             } catch (IllegalArgumentException e) {
@@ -39,12 +60,11 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
         }
         for (int at = 0; operations.size() > 1 && at < operations.size(); at++) {
             if (operations.get(at) instanceof SubmitEvidence) {
-                // Verifying evidence costs as much as verifying a transaction's signature, so a transaction may contain
-                // only one.
+                // Evidence has limits of its own, which other operations must not share.
                 return FailureReason.EVIDENCE_NOT_ALONE.with().toReceipt(transaction.id(), at);
             }
         }
-        return apply(transaction, operations);
+        return applyAll(context, operations);
     }
 
     /** An address of a scheme that the chain lacks is malformed. */
@@ -58,20 +78,35 @@ record TransactionExecutor(Overlay state, LedgerRules rules, BlockContext block,
         return operation;
     }
 
-    private Receipt apply(Transaction transaction, List<Operation> operations) {
-        OperationContext context =
-                new OperationContext(state.forTransaction(), rules, block, transaction, new ArrayList<>());
+    private static Receipt applyAll(OperationContext context, List<Operation> operations) {
+        WorkMeter meter = context.state().meter();
+        List<Event> events = context.events();
         List<byte[]> results = new ArrayList<>(operations.size());
         try {
             for (Operation operation : operations) {
-                results.add(apply(context, operation).encode());
+                int earlier = events.size();
+                byte[] result = apply(context, operation).encode();
+                chargeEvents(meter, events.subList(earlier, events.size()));
+                meter.charge(Price.BYTE_WRITTEN, result.length);
+                results.add(result);
             }
+            return new Receipt.Ok(context.transactionId(), results);
         } catch (RefusedException e) {
-            return e.failure().toReceipt(transaction.id(), results.size());
+            return e.failure().toReceipt(context.transactionId(), results.size());
+        } catch (WorkMeter.ExhaustedException e) {
+            return FailureReason.WORK_LIMIT_EXCEEDED.with(Failure.Detail.of(Ledger.MAX_TRANSACTION_WORK))
+                    .toReceipt(context.transactionId(), results.size());
         }
-        context.state().applyTo(state);
-        events.addAll(context.events());
-        return new Receipt.Ok(transaction.id(), results);
+    }
+
+    /** Charges for events and the bytes of their values. The names of events and fields do not count. */
+    static void chargeEvents(WorkMeter meter, List<Event> events) {
+        for (Event event : events) {
+            meter.charge(Price.EVENT);
+            for (String value : event.fields().values()) {
+                meter.charge(Price.BYTE_WRITTEN, value.getBytes(StandardCharsets.UTF_8).length);
+            }
+        }
     }
 
     private static Result apply(OperationContext context, Operation operation) {

@@ -6,6 +6,7 @@
  *
  * <pre>
  *   Ledger (the Application)
+ *     BlockExecutor              the steps of a block, under its work limit
  *     DecisionUpkeep             runs first in a block: closes overdue decisions, drops pruned votes
  *     TransactionExecutor        applies all operations of a transaction, or none
  *       InstanceRules, ValueRules                one class for each group of operations, with the checks in order
@@ -13,11 +14,12 @@
  *       StakingRules, GrantRules, EvidenceRules
  *         decisions, instances, values, accounts, validators, window     the entries and their storage
  *           state                                             overlay, key space, sparse Merkle tree
+ *             work                                            prices and the meter
  *     EpochEnd                   runs last in an epoch's last block: scores and the next validator set
  *   LedgerQueries                                read access to the same entries
  * </pre>
  *
- * <p>The encodings of operations and results and the names of failure codes are part of the chain's format. May depend
+ * <p>The encodings of operations, results and failures, and the prices, are part of the chain's format. May depend
  * on protocol's port, types, codec and ingress, and crypto.
  */
 @org.jspecify.annotations.NullMarked

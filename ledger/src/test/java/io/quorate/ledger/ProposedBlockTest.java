@@ -34,7 +34,7 @@ class ProposedBlockTest {
 
         Execution proposed = propose(deciding);
 
-        assertThat(proposed.footprint()).isLessThan(16L << 20);
+        assertThat(proposed.footprint()).isLessThan(24L << 20);
         List<Receipt> checked = chain.block(
                 chain.time(), deciding.subList(0, proposed.receipts().size()));
         assertThat(checked).isNotEmpty().hasOnlyElementsOfType(Receipt.Ok.class);
@@ -48,7 +48,14 @@ class ProposedBlockTest {
         assertThat(chain.ledger().execute(chain.state(), next(), deciding))
                 .isInstanceOfSatisfying(
                         Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.TOO_MANY_RESULTS));
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.BLOCK_WORK_EXCEEDED));
+    }
+
+    @Test
+    void aStackOverflowIsNoResultAndDoesNotStopTheNode() {
+        Outcome outcome = new GuardedApplication(chain.ledger()).execute(key -> { throw new StackOverflowError(); }, next(), List.of());
+
+        assertThat(outcome).isInstanceOf(Outcome.Invalid.class);
     }
 
     @Test
@@ -58,7 +65,6 @@ class ProposedBlockTest {
         assertThat(propose(deciding).receipts()).hasSameSizeAs(deciding);
     }
 
-    /** Each transaction lets its block delete more. The deletions once took all room, and left it one transaction. */
     @Test
     void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
         List<String> electors =
@@ -76,7 +82,9 @@ class ProposedBlockTest {
 
         Execution proposed = propose(votes(electors.get(0), "x"));
 
-        assertThat(proposed.receipts()).hasSizeGreaterThan(100);
+        assertThat(proposed.receipts()).hasSizeGreaterThan(500);
+        assertThat(proposed.work()).isBetween(Ledger.MAX_BLOCK_WORK, Ledger.MAX_BLOCK_WORK * 5 / 4);
+        assertThat(propose(List.of()).work()).isLessThan(Ledger.MAX_BLOCK_WORK / 8);
     }
 
     private List<Transaction> secondVotes(String firstValue) {
@@ -124,7 +132,7 @@ class ProposedBlockTest {
 
         List<Receipt> receipts = propose(openings).receipts();
 
-        assertThat(receipts).hasSizeBetween(5, 20);
+        assertThat(receipts).hasSizeBetween(20, 70);
         assertThat(receipts).hasOnlyElementsOfType(failing ? Receipt.Failed.class : Receipt.Ok.class);
     }
 }

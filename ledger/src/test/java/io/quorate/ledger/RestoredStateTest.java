@@ -22,41 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * network.md, Sync: a state from untrusted peers is checked against its root, and a node that starts from it executes
- * the next blocks as all others do.
+ * network.md, Sync: a state from untrusted peers is checked against its root. {@link HistoryIndependenceTest}
+ * executes blocks on it.
  */
 class RestoredStateTest {
-    private static final int BLOCKS = 120;
     private static final StateKey FIRST_PROVEN = StateKey.of(new byte[] {0x20});
-
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void aRestoredStateBehavesLikeTheOriginal(long seed) {
-        List<Step> steps = RandomChain.steps(seed, BLOCKS);
-        LedgerTestChain original = RandomChain.fresh();
-        LedgerTestChain restored = RandomChain.fresh();
-        for (int block = 0; block < BLOCKS; block++) {
-            if (block % 30 == 17) {
-                SortedMap<StateKey, byte[]> state = restored(original.entries(), original.root());
-                restored.entries().clear();
-                restored.entries().putAll(state);
-            }
-            Step step = steps.get(block);
-            assertThat(bytes(restored.block(step.time(), step.transactions())))
-                    .as("seed %d, block %d", seed, block)
-                    .isEqualTo(bytes(original.block(step.time(), step.transactions())));
-            assertThat(restored.root()).isEqualTo(original.root());
-        }
-        assertThat(restored.events()).isEqualTo(original.events());
-        assertThat(restored.entries().tailMap(FIRST_PROVEN).keySet())
-                .isEqualTo(original.entries().tailMap(FIRST_PROVEN).keySet());
-    }
-
-    private static List<String> bytes(List<Receipt> receipts) {
-        return receipts.stream()
-                .map(receipt -> Arrays.toString(receipt.toBytes()))
-                .toList();
-    }
 
     /** Copies what can be proven, entry by entry, and recreates the rest. */
     static SortedMap<StateKey, byte[]> restored(SortedMap<StateKey, byte[]> source, Hash root) {

@@ -78,6 +78,7 @@ final class StakingChain {
     private BlockTime time = new BlockTime(1_700_000_000_000L);
     private long salt;
     private int proposer;
+    private Optional<NodeHistories> others = Optional.empty();
     private Hash root = Hash.ZERO;
     private Hash history = Hash.ZERO;
 
@@ -109,10 +110,15 @@ final class StakingChain {
     static StakingChain of(Staking staking, long... stakes) {
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < stakes.length; i++) {
-            String name = String.valueOf((char) ('a' + i));
+            String name = name(i);
             members.add(new Genesis.Member(name, votes(name).publicKey(), account(name), new VotingPower(stakes[i])));
         }
         return new StakingChain(staking, members);
+    }
+
+    /** The name of a validator of the first set. */
+    static String name(int index) {
+        return index < 26 ? String.valueOf((char) ('a' + index)) : "v" + index;
     }
 
     /** The default rules, with stake for accounts outside the set. */
@@ -284,7 +290,13 @@ final class StakingChain {
     private Outcome outcome(boolean last, BlockTime at, List<Transaction> transactions) {
         BlockContext context = new BlockContext(
                 new Height(height + 1), epoch, at, set(), new ValidatorIndex(proposer % set().size()), last);
+        others.ifPresent(nodes -> nodes.execute(context, transactions));
         return ledger.execute(state(), context, transactions);
+    }
+
+    /** From now on, nodes with other histories execute each block too, and must agree. */
+    void compareHistories(long seed) {
+        others = Optional.of(new NodeHistories(ledger, entries, seed));
     }
 
     List<Receipt> block(boolean last, BlockTime at, List<Transaction> transactions) {

@@ -1,5 +1,6 @@
 package io.quorate.ledger.decisions;
 
+import io.quorate.ledger.work.Price;
 import io.quorate.ledger.state.Overlay;
 import io.quorate.ledger.state.RecordReader;
 import io.quorate.ledger.state.RecordWriter;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * n) entries and no leaf of the Merkle tree.
  *
  * <p>The order of removal depends only on the contents, not on the order of insertion. A heap rebuilt from the proven
- * entries therefore behaves identically.
+ * entries therefore behaves identically. Its layout differs, so an update has a fixed price, whatever it moves.
  */
 public final class Deadlines {
     private static final StateKey SIZE = Space.DEADLINE.key();
@@ -31,6 +32,7 @@ public final class Deadlines {
     }
 
     static void add(Overlay overlay, BlockTime time, long decision) {
+        overlay.meter().charge(Price.INDEX_UPDATE);
         long position = size(overlay) + 1;
         store(overlay, position);
         siftUp(overlay, new Due(time, decision), position);
@@ -38,6 +40,7 @@ public final class Deadlines {
 
     /** Removes a decision, which must be in the queue. */
     static void remove(Overlay overlay, long decision) {
+        overlay.meter().charge(Price.INDEX_UPDATE);
         long position = numberAt(overlay, positionKey(decision));
         overlay.delete(positionKey(decision));
         long size = size(overlay);

@@ -17,17 +17,8 @@ import java.util.Optional;
  * soon as the decision is pruned.
  */
 public final class Prunings {
-    /** Number of parts that every block drops. A part is a vote or a group of listed instances. */
-    static final int PER_BLOCK = 256;
-
     /** Listed instances per part. They are cheaper than votes, because they have no leaf in the Merkle tree. */
     private static final int ELECTORS_PER_PART = 16;
-
-    /** Minimum bytes of an operation per part of its list: each id takes at least one byte plus a 4-byte length. */
-    private static final int MIN_BYTES_PER_PART = 64;
-
-    /** Number of parts that a leader lets its block drop. Their changes take up to half of the room of a proposal. */
-    private static final int PER_PROPOSAL = 2_500;
 
     private static final StateKey BOUNDS = Space.PRUNING_BOUNDS.key();
 
@@ -64,18 +55,16 @@ public final class Prunings {
     }
 
     /**
-     * Drops the next parts: a fixed number plus twice as many as the block's transactions can have created, so the
-     * queue always shrinks in the long run.
+     * Drops the next parts. A part is a vote or a group of listed instances.
      *
-     * @param maxBytes it stops early once the overlay is larger; the caller must then discard the overlay
+     * @return whether parts remain
      */
-    public static void advance(Overlay overlay, List<Transaction> transactions, long maxBytes, Released released) {
+    public static boolean advance(Overlay overlay, int maxParts, Released released) {
         Bounds bounds = Bounds.of(overlay);
         long first = bounds.first;
         int dropped = bounds.dropped;
-        int all = budget(transactions);
-        int budget = all;
-        while (first < bounds.next && budget > 0 && overlay.bytes() <= maxBytes) {
+        int budget = maxParts;
+        while (first < bounds.next && budget > 0) {
             Decision decision = decisionAt(overlay, first);
             int parts = partsOf(decision);
             int until = Math.min(parts, dropped + budget);
@@ -88,37 +77,10 @@ public final class Prunings {
                 dropped = 0;
             }
         }
-        if (budget < all) {
+        if (budget < maxParts) {
             new Bounds(first, bounds.next, dropped).store(overlay);
         }
-    }
-
-    /**
-     * The first of these transactions, as many as a leader should take. Each lets the block drop more parts. With a long
-     * queue, those would leave no room for the transactions themselves.
-     */
-    public static List<Transaction> affordable(ReadableState state, List<Transaction> transactions) {
-        if (transactions.isEmpty() || budget(transactions) <= PER_PROPOSAL) {
-            return transactions;
-        }
-        Bounds bounds = Bounds.of(state);
-        if (bounds.first == bounds.next) {
-            return transactions;
-        }
-        int count = 1;
-        while (count < transactions.size() && budget(transactions.subList(0, count + 1)) <= PER_PROPOSAL) {
-            count++;
-        }
-        return transactions.subList(0, count);
-    }
-
-    /** Every operation creates at most one part, plus the parts of a list that its bytes have room for. */
-    private static int budget(List<Transaction> transactions) {
-        long made = 0;
-        for (Transaction transaction : transactions) {
-            made += transaction.operations().size() + transaction.size() / MIN_BYTES_PER_PART;
-        }
-        return Math.toIntExact(PER_BLOCK + 2 * made);
+        return first < bounds.next;
     }
 
     private static int partsOf(Decision decision) {

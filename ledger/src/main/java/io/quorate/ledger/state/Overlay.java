@@ -1,5 +1,7 @@
 package io.quorate.ledger.state;
 
+import io.quorate.ledger.work.WorkMeter;
+import io.quorate.ledger.work.Price;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import java.util.Collections;
@@ -11,47 +13,38 @@ import java.util.Optional;
  * Buffers changes on top of a read-only state; reads see the changes first. A block executes on an overlay of its
  * parent's state, and each transaction on an overlay of that, so a failed transaction is simply discarded. Not
  * thread-safe.
+ *
+ * <p>Each access is charged to a meter, and throws {@link WorkMeter.ExhaustedException} above its limit. The price of a
+ * write does not depend on the entry that it replaces, which a restored node may lack if it is derived.
  */
 public final class Overlay implements ReadableState {
-    private static final int ENTRY_BYTES = 64;
-    private static final int BYTES_PER_UNIT = 1_024;
-
     private final ReadableState base;
+    private final WorkMeter meter;
     private final Map<StateKey, Optional<byte[]>> changes = new LinkedHashMap<>();
-    private final Optional<Overlay> payer;
-    private long bytes;
-    private long work;
 
+    /** An overlay without a limit on work. */
     public Overlay(ReadableState base) {
-        this(base, Optional.empty());
+        this(base, WorkMeter.unlimited());
     }
 
-    private Overlay(ReadableState base, Optional<Overlay> payer) {
+    public Overlay(ReadableState base, WorkMeter meter) {
         this.base = base;
-        this.payer = payer;
+        this.meter = meter;
     }
 
-    /** An overlay of this one for a transaction. What it reads and writes counts as {@link #work} here. */
-    public Overlay forTransaction() {
-        return new Overlay(this, Optional.of(this));
-    }
-
-    /** The work of all transactions, also of failed ones: 1 for a read, 2 for a write, and 1 for each KiB of their values. */
-    public long work() {
-        return work;
-    }
-
-    private void charge(int units, Optional<byte[]> value) {
-        if (payer.isPresent()) {
-            payer.get().work += units + length(value) / BYTES_PER_UNIT;
-        }
+    /** The meter, to charge for work other than reads and writes. */
+    public WorkMeter meter() {
+        return meter;
     }
 
     @Override
     public Optional<byte[]> get(StateKey key) {
         Optional<byte[]> change = changes.get(key);
         Optional<byte[]> value = change != null ? change : base.get(key);
-        charge(1, value);
+        if (Space.isMetered(key)) {
+            meter.charge(Price.READ);
+            meter.charge(Price.BYTE_READ, length(key, value));
+        }
         return value;
     }
 
@@ -64,23 +57,24 @@ public final class Overlay implements ReadableState {
         change(key, Optional.empty());
     }
 
+    /** Copies the changes, which are paid for, to another overlay. */
     public void applyTo(Overlay other) {
-        changes.forEach(other::change);
+        other.changes.putAll(changes);
     }
 
     private void change(StateKey key, Optional<byte[]> value) {
-        charge(2, value);
-        Optional<byte[]> before = changes.put(key, value);
-        bytes += length(value) + (before == null ? ENTRY_BYTES + key.length() : -length(before));
+        if (Space.isMetered(key)) {
+            meter.charge(Price.WRITE);
+            meter.charge(Price.BYTE_WRITTEN, length(key, value));
+            if (Space.isProven(key) && !changes.containsKey(key)) {
+                meter.charge(Price.LEAF);
+            }
+        }
+        changes.put(key, value);
     }
 
-    private static int length(Optional<byte[]> value) {
-        return value.isPresent() ? value.get().length : 0;
-    }
-
-    /** Estimated memory of the changes. The validity of a block depends on it. */
-    public long bytes() {
-        return bytes;
+    private static int length(StateKey key, Optional<byte[]> value) {
+        return key.length() + (value.isPresent() ? value.get().length : 0);
     }
 
     /** An unmodifiable view of the changes in the order of their first writes. An empty value means that the key was removed. */

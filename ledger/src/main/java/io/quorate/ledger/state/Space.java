@@ -19,7 +19,7 @@ public enum Space {
     VOTE_OF_INSTANCE(0x03),
     /** Derived: the tally of each value of a decision. */
     TALLY(0x04),
-    /** Derived: accounts with stake, in the order of their creation. */
+    /** Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries only. */
     STAKE_ORDER(0x05),
     /** Derived: the weight of a listed instance's vote, by the hash of the topic and the instance's id. */
     ELECTOR(0x06),
@@ -120,6 +120,14 @@ public enum Space {
     /** Whether a key is in this space. */
     public boolean isOf(StateKey key) {
         return key.first() == prefix;
+    }
+
+    /**
+     * Whether access to an entry counts as work. The inner entries of a data structure do not: which of them a step
+     * touches depends on the structure's layout, which no root commits to. The step has a fixed price instead.
+     */
+    public static boolean isMetered(StateKey key) {
+        return !TREE_PAGE.isOf(key) && !DEADLINE.isOf(key) && !DEADLINE_PLACE.isOf(key);
     }
 
     /** Whether an entry is a leaf of the Merkle tree. All other entries can be recomputed from the leaves. */

@@ -127,7 +127,7 @@ final class Proposer {
                 epoch.isLastAt(time));
         Application.Outcome outcome = application.propose(state, context, chosen);
         while (outcome instanceof Application.Outcome.Invalid invalid) {
-            // An internal failure, or too many results: transactions that the application refuses were not chosen.
+            // An internal failure: transactions that the application refuses were not chosen.
             String reason = invalid.refusal().message();
             if (chosen.isEmpty()) {
                 return new Plan.Impossible(reason);

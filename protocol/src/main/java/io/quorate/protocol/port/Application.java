@@ -32,7 +32,7 @@ public interface Application {
     Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions);
 
     /**
-     * Like {@link #execute}, for a leader. If the result would take too much memory, it is that of a block with only the
+     * Like {@link #execute}, for a leader. If the work would exceed the limit, the result is that of a block with only the
      * first transactions, at least one. The number of receipts says how many.
      */
     default Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
@@ -43,7 +43,7 @@ public interface Application {
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
      * the transaction has expired, expires too far in the future, or was executed already. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
-     * #MAX_ACCUSATIONS} transactions hold evidence, or the results take more memory than the application allows.
+     * #MAX_ACCUSATIONS} transactions hold evidence, or the work exceeds the application's limit.
      */
     Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction);
 
@@ -100,16 +100,17 @@ public interface Application {
      * @param receipts one for each transaction, in order
      * @param events the events in order, for subscribers
      * @param next the next epoch's validator set if this is the epoch's last block; otherwise that of the context
+     * @param work the metered work of the block, in the application's units; equal on all nodes
      */
     record Execution(
-            Hash stateRoot, StateChanges changes, List<Receipt> receipts, List<Event> events, ValidatorSet next)
+            Hash stateRoot, StateChanges changes, List<Receipt> receipts, List<Event> events, ValidatorSet next, long work)
             implements Outcome {
         public Execution {
             receipts = List.copyOf(receipts);
             events = List.copyOf(events);
         }
 
-        /** Estimated memory that the result takes until the block is final, in bytes. */
+        /** Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule may depend on it. */
         public long footprint() {
             long bytes = changes.footprint();
             for (Receipt receipt : receipts) {

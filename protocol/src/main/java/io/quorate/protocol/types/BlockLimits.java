@@ -5,14 +5,10 @@ package io.quorate.protocol.types;
  *
  * @param bytes maximum length of the body
  * @param transactions maximum number of transactions
- * @param operations maximum number of operations in all transactions together; it bounds the time to execute a block
+ * @param operations maximum number of operations in all transactions together
  */
 public record BlockLimits(int bytes, int transactions, int operations) {
-    /**
-     * The limit on operations if genesis states none. An operation takes some 20 microseconds (develop.md, What an
-     * operation costs), so a full block takes 0.2 s: the leader and then the others execute it well before the view's
-     * timeout.
-     */
+    /** The limit on operations if genesis states none. The application's work limit bounds the time to execute them. */
     public static final int DEFAULT_OPERATIONS = 10_000;
 
     /** Limits of a genesis file that states no limit on operations. */

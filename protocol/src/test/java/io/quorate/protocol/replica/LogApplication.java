@@ -90,7 +90,7 @@ class LogApplication implements Application {
     private static Execution execution(
             Hash root, SortedMap<StateKey, Optional<byte[]>> changes, List<Receipt> receipts, ValidatorSet next) {
         changes.put(ROOT, Optional.of(root.toBytes()));
-        return new Execution(root, new StateChanges(changes), receipts, List.of(), next);
+        return new Execution(root, new StateChanges(changes), receipts, List.of(), next, 0);
     }
 
     @Override

@@ -67,7 +67,7 @@ class EpochChangeTest {
                             done.changes(),
                             done.receipts(),
                             done.events(),
-                            set(context.epoch().next()))
+                            set(context.epoch().next()), done.work())
                     : outcome;
         }
 

@@ -1,0 +1,150 @@
+package io.quorate.benchmarks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.ledger.Operation.CastVote;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.Operation.DeleteValue;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.protocol.port.Application.Execution;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import io.quorate.ledger.KeyProofs;
+import java.util.List;
+import java.util.Locale;
+import java.lang.management.ManagementFactory;
+import io.quorate.ledger.Operation.OpenDecision;
+import io.quorate.ledger.Operation;
+import java.util.Optional;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.Operation.PutValue;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.Operation.RotateKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.Signer;
+import java.lang.management.ThreadMXBean;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.ledger.decisions.Weighting;
+
+/**
+ * Compares prices with costs: fills blocks with the most expensive use of each price, up to the work limit or the
+ * default limits of genesis, and prints their work, the CPU time of the executing thread, and the memory of the result.
+ */
+public final class WorkCalibration {
+    private static final BlockLimits LIMITS = new BlockLimits(1 << 20, 5_000);
+    private static final int VALUES = 500_000;
+    private static final int RUNS = 9;
+    private static final long FAR_DEADLINE = 1L << 40;
+
+    /** Not ASCII, which is faster to decode. */
+    private static final String LONG_VOTE = "\u00e9".repeat(Operation.MAX_VOTE_BYTES / 2);
+
+    private static final PublicKey SENDER = LedgerState.key(LedgerState.account(0));
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final List<String> IDS = IntStream.range(0, Electorate.MAX_SIZE).mapToObj(i -> Integer.toString(i, 36)).toList();
+
+    private final LedgerState state = new LedgerState(4, 0);
+    private int keys;
+
+    private WorkCalibration() {}
+
+    public static void main(String[] arguments) {
+        System.out.println("| block | operations | work, millions | CPU, ms | result, MiB |\n|---|---|---|---|---|");
+        WorkCalibration calibration = new WorkCalibration();
+        calibration.values();
+        calibration.signatures();
+        calibration.decisions();
+    }
+
+    private void values() {
+        prepare(VALUES, 250, i -> put("k" + i, 8));
+        prepare(1, 1, i -> put("long", Operation.MAX_VALUE_BYTES));
+        measure("new values, one a transaction", 1, i -> put("n" + i, 8));
+        measure("new values, 250 a transaction", 250, i -> put("n" + i, 8));
+        measure("failing reads of 32 KiB", 1, i -> new DeleteValue("long", Optional.of(Bytes.ofText("x"))));
+    }
+
+    private void signatures() {
+        Signer old = LedgerState.signer(LedgerState.consensus(0));
+        measure("failing `RotateKey`", 1, i -> {
+            // A key that no cache knows, in each run.
+            PublicKey next = LedgerState.key("next " + keys++);
+            Signature byOld = old.sign(KeyProofs.rotation(state.chain(), SENDER, old.publicKey(), next));
+            return new RotateKey(next, byOld, byOld);
+        });
+    }
+
+    private void decisions() {
+        prepare(IDS.size(), 250, i -> new RegisterInstance(IDS.get(i)));
+        measure("first votes", 250, i -> vote(0, "n" + i, "v"));
+        measure("openings with 1,000 electors", 1, i -> open("n" + i, new Electorate.Listed(IDS), QuorumKind.MAJORITY, FAR_DEADLINE));
+        prepare(20_000, 100, i -> open("timed" + i, new Electorate.Open(1), QuorumKind.MAJORITY, FAR_DEADLINE + i));
+        measure("votes that remove the earliest deadline", 100, i -> vote(0, "timed" + i, "v"));
+        Electorate groups = new Electorate.Grouped(IDS.stream().limit(100).map(List::of).toList(), 2, 1);
+        prepare(100, 1, i -> open("groups" + i, groups, QuorumKind.GROUPS, FAR_DEADLINE));
+        measure("different votes of 100 groups", 100, i -> vote(i % 100, "groups" + i / 100, "v" + i));
+        prepare(1_000, 10, i -> vote(0, "long" + i, LONG_VOTE));
+        measure("votes that decide values of 4 KiB", 10, i -> vote(1, "long" + i, "v"));
+        BlockTime thirdBlock = state.time().plus(Duration.ofMillis(2 * LedgerState.BLOCK_MILLIS));
+        prepare(100, 10, i -> open("due" + i, new Electorate.Open(3), QuorumKind.MAJORITY, thirdBlock.millis()));
+        prepare(100, 10, i -> vote(0, "due" + i, LONG_VOTE));
+        measure("the same, while 100 such decisions expire", 10, i -> vote(1, "long" + i, "v"));
+    }
+
+    private static Operation put(String key, int bytes) {
+        return new PutValue(key, Bytes.of(new byte[bytes]), Optional.empty());
+    }
+
+    private static Operation vote(int instance, String topic, String value) {
+        return new CastVote(IDS.get(instance), topic, value, Optional.empty());
+    }
+
+    private static Operation open(String topic, Electorate electorate, QuorumKind quorum, long deadlineMillis) {
+        BallotRule ballot = new BallotRule.Open(Optional.of(new BlockTime(deadlineMillis)));
+        return new OpenDecision(topic, new DecisionRules(electorate, quorum, Weighting.EQUAL, ballot));
+    }
+
+    private Transaction transaction(int number, int each, IntFunction<Operation> operation) {
+        return state.transaction(SENDER, IntStream.range(number * each, (number + 1) * each).mapToObj(operation).toArray(Operation[]::new));
+    }
+
+    private void prepare(int count, int each, IntFunction<Operation> operation) {
+        state.run(IntStream.range(0, count / each).mapToObj(i -> transaction(i, each, operation)).toList());
+    }
+
+    private List<Transaction> pending(int max, int each, IntFunction<Operation> operation) {
+        List<Transaction> pending = new ArrayList<>();
+        int bytes = 0;
+        while (pending.size() < Math.min(max, LIMITS.operations() / each)) {
+            Transaction next = transaction(pending.size(), each, operation);
+            bytes += next.size();
+            if (bytes > LIMITS.bytes()) {
+                break;
+            }
+            pending.add(next);
+        }
+        return pending;
+    }
+
+    private void measure(String name, int each, IntFunction<Operation> operation) {
+        Execution full = state.propose(pending(LIMITS.transactions(), each, operation));
+        int count = full.receipts().size();
+        long[] nanos = new long[RUNS];
+        for (int run = 0; run < RUNS; run++) {
+            List<Transaction> block = pending(count, each, operation);
+            long start = THREADS.getCurrentThreadCpuTime();
+            Receipt.root(state.execute(block).receipts());
+            nanos[run] = THREADS.getCurrentThreadCpuTime() - start;
+        }
+        Arrays.sort(nanos);
+        System.out.printf(Locale.ROOT, "| %s | %,d | %d | %d | %d |%n", name, count * each, full.work() / 1_000_000,
+                nanos[RUNS / 2] / 1_000_000, full.footprint() >> 20);
+    }
+}

@@ -1,0 +1,122 @@
+package io.quorate.ledger;
+
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import io.quorate.protocol.port.Application.Outcome;
+import java.util.Random;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.Receipt;
+import java.util.SortedMap;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.ledger.state.StateTree;
+import io.quorate.protocol.types.Transaction;
+import java.util.TreeMap;
+import io.quorate.ledger.state.TreePages;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Nodes that reach the same states in different ways. One executes every block. At random heights, another is restored
+ * from a snapshot, a third restarts from its checkpoint, and a fourth does both.
+ */
+final class NodeHistories {
+    private final Ledger ledger;
+    private final long seed;
+    private final Random random;
+    private final Store executed;
+    private final Store restored;
+    private final Store restarted;
+    private final Store both;
+
+    NodeHistories(Ledger ledger, SortedMap<StateKey, byte[]> state, long seed) {
+        this.ledger = ledger;
+        this.seed = seed;
+        this.random = new Random(seed);
+        this.executed = new Store(state);
+        this.restored = new Store(state);
+        this.restarted = new Store(state);
+        this.both = new Store(state);
+    }
+
+    /** Executes a block on all nodes, which must agree on everything. They keep its changes if it is valid. */
+    Outcome execute(BlockContext context, List<Transaction> transactions) {
+        for (Store node : List.of(restored, both)) {
+            if (random.nextInt(8) == 0) {
+                node.startFrom(RestoredStateTest.restored(executed.entries, StateTree.root(executed)));
+            }
+        }
+        for (Store node : List.of(restarted, both)) {
+            if (random.nextInt(5) == 0) {
+                node.restart();
+            }
+        }
+        Outcome expected = executed.execute(context, transactions);
+        for (Store node : List.of(restored, restarted, both)) {
+            assertThat(agreed(node.execute(context, transactions)))
+                    .as("seed %d, height %s", seed, context.height())
+                    .isEqualTo(agreed(expected));
+        }
+        return expected;
+    }
+
+    /** What a restored leader proposes. */
+    Execution propose(BlockContext context, List<Transaction> pending) {
+        return (Execution) ledger.propose(restored, context, pending);
+    }
+
+    /** All of an outcome except the changes, whose derived entries may differ. */
+    static List<Object> agreed(Outcome outcome) {
+        return outcome instanceof Execution valid
+                ? List.of(valid.work(), valid.stateRoot(), Receipt.root(valid.receipts()), valid.next().hash(), valid.events())
+                : List.of(outcome);
+    }
+
+    /** Like a node's store, it logs the changes since its checkpoint without the pages of the tree. */
+    private final class Store implements ReadableState {
+        private final TreePages pages = new TreePages();
+        private final Map<StateKey, Optional<byte[]>> log = new TreeMap<>();
+        private SortedMap<StateKey, byte[]> checkpoint;
+        private SortedMap<StateKey, byte[]> entries;
+
+        Store(SortedMap<StateKey, byte[]> state) {
+            startFrom(state);
+        }
+
+        private void startFrom(SortedMap<StateKey, byte[]> state) {
+            checkpoint = new TreeMap<>(state);
+            entries = new TreeMap<>(state);
+            log.clear();
+        }
+
+        void restart() {
+            entries = checkpoint;
+            apply(pages.complete(this, new StateChanges(log)));
+            startFrom(entries);
+        }
+
+        Outcome execute(BlockContext context, List<Transaction> transactions) {
+            Outcome outcome = ledger.execute(this, context, transactions);
+            if (outcome instanceof Execution valid) {
+                apply(valid.changes());
+            }
+            return outcome;
+        }
+
+        private void apply(StateChanges changes) {
+            changes.forEach((key, value) -> {
+                value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key));
+                if (!pages.contains(key)) {
+                    log.put(key, value);
+                }
+            });
+        }
+
+        @Override
+        public Optional<byte[]> get(StateKey key) {
+            return Optional.ofNullable(entries.get(key));
+        }
+    }
+}

@@ -34,7 +34,7 @@ import java.util.List;
  *   epochDuration         1s to 168h
  *   maxBlockBytes         the longest transaction (with evidence; 141312 for ed25519), to 8388608
  *   maxBlockTransactions  1 to 65535
- *   maxBlockOperations    256, the maximum of one transaction, to 1000000 (10000); each takes about 20 us to execute
+ *   maxBlockOperations    256, the maximum of one transaction, to 1000000 (10000); the ledger's work limit applies too
  *   validators            1 to 1,000, in set order, each
  *     name                as above, no two alike
  *     consensusKey        hexadecimal, of the scheme; no two alike

@@ -1,37 +1,37 @@
 package io.quorate.benchmarks;
 
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.KeyProofs;
+import io.quorate.ledger.Operation;
+import io.quorate.ledger.Operation.CastVote;
+import io.quorate.ledger.Operation.DeleteValue;
+import io.quorate.ledger.Operation.OpenDecision;
+import io.quorate.ledger.Operation.PutValue;
+import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.Operation.RotateKey;
+import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.quorate.ledger.decisions.BallotRule;
-import io.quorate.protocol.types.BlockLimits;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.Operation.DeleteValue;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.protocol.port.Application.Execution;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import io.quorate.ledger.KeyProofs;
 import java.util.List;
 import java.util.Locale;
-import java.lang.management.ManagementFactory;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation;
 import java.util.Optional;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.protocol.types.Receipt;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.signature.Signer;
-import java.lang.management.ThreadMXBean;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.ledger.decisions.Weighting;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Compares prices with costs: fills blocks with the most expensive use of each price, up to the work limit or the
@@ -48,7 +48,9 @@ public final class WorkCalibration {
 
     private static final PublicKey SENDER = LedgerState.key(LedgerState.account(0));
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final List<String> IDS = IntStream.range(0, Electorate.MAX_SIZE).mapToObj(i -> Integer.toString(i, 36)).toList();
+    private static final List<String> IDS = IntStream.range(0, Electorate.MAX_SIZE)
+            .mapToObj(i -> Integer.toString(i, 36))
+            .toList();
 
     private final LedgerState state = new LedgerState(4, 0);
     private int keys;
@@ -84,10 +86,14 @@ public final class WorkCalibration {
     private void decisions() {
         prepare(IDS.size(), 250, i -> new RegisterInstance(IDS.get(i)));
         measure("first votes", 250, i -> vote(0, "n" + i, "v"));
-        measure("openings with 1,000 electors", 1, i -> open("n" + i, new Electorate.Listed(IDS), QuorumKind.MAJORITY, FAR_DEADLINE));
+        measure(
+                "openings with 1,000 electors",
+                1,
+                i -> open("n" + i, new Electorate.Listed(IDS), QuorumKind.MAJORITY, FAR_DEADLINE));
         prepare(20_000, 100, i -> open("timed" + i, new Electorate.Open(1), QuorumKind.MAJORITY, FAR_DEADLINE + i));
         measure("votes that remove the earliest deadline", 100, i -> vote(0, "timed" + i, "v"));
-        Electorate groups = new Electorate.Grouped(IDS.stream().limit(100).map(List::of).toList(), 2, 1);
+        Electorate groups =
+                new Electorate.Grouped(IDS.stream().limit(100).map(List::of).toList(), 2, 1);
         prepare(100, 1, i -> open("groups" + i, groups, QuorumKind.GROUPS, FAR_DEADLINE));
         measure("different votes of 100 groups", 100, i -> vote(i % 100, "groups" + i / 100, "v" + i));
         prepare(1_000, 10, i -> vote(0, "long" + i, LONG_VOTE));
@@ -112,11 +118,17 @@ public final class WorkCalibration {
     }
 
     private Transaction transaction(int number, int each, IntFunction<Operation> operation) {
-        return state.transaction(SENDER, IntStream.range(number * each, (number + 1) * each).mapToObj(operation).toArray(Operation[]::new));
+        return state.transaction(
+                SENDER,
+                IntStream.range(number * each, (number + 1) * each)
+                        .mapToObj(operation)
+                        .toArray(Operation[]::new));
     }
 
     private void prepare(int count, int each, IntFunction<Operation> operation) {
-        state.run(IntStream.range(0, count / each).mapToObj(i -> transaction(i, each, operation)).toList());
+        state.run(IntStream.range(0, count / each)
+                .mapToObj(i -> transaction(i, each, operation))
+                .toList());
     }
 
     private List<Transaction> pending(int max, int each, IntFunction<Operation> operation) {
@@ -144,7 +156,13 @@ public final class WorkCalibration {
             nanos[run] = THREADS.getCurrentThreadCpuTime() - start;
         }
         Arrays.sort(nanos);
-        System.out.printf(Locale.ROOT, "| %s | %,d | %d | %d | %d |%n", name, count * each, full.work() / 1_000_000,
-                nanos[RUNS / 2] / 1_000_000, full.footprint() >> 20);
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %,d | %d | %d | %d |%n",
+                name,
+                count * each,
+                full.work() / 1_000_000,
+                nanos[RUNS / 2] / 1_000_000,
+                full.footprint() >> 20);
     }
 }

@@ -7,7 +7,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.fleet.Failure;
+import io.quorate.simulator.fleet.FailedSeed;
 import io.quorate.simulator.fleet.Fleet;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.Shrinker;
@@ -86,7 +86,7 @@ final class Soak {
                     }
 
                     @Override
-                    public void failed(Failure failure) {
+                    public void failed(FailedSeed failure) {
                         printFailure(failure);
                     }
                 },
@@ -118,7 +118,7 @@ final class Soak {
         }
     }
 
-    private void printFailure(Failure failure) {
+    private void printFailure(FailedSeed failure) {
         List<String> replayOptions = replayOptions(failure.seed());
         terminal.err().println("FAILED quorate simulate " + String.join(" ", replayOptions) + "   " + failure.what());
         keep.filter(directory -> traces.size() < MAX_TRACES)
@@ -191,7 +191,7 @@ final class Soak {
         ObjectNode mix = report.putObject("mix");
         fleet.mix().forEach(mix::put);
         ArrayNode failures = report.putArray("failures");
-        for (Failure failure : fleet.failures()) {
+        for (FailedSeed failure : fleet.failures()) {
             ObjectNode node = failures.addObject().put("seed", failure.seed()).put("what", failure.what());
             Optional.ofNullable(traces.get(failure.seed())).ifPresent(path -> node.put("trace", path.toString()));
             failure.outcome().ifPresent(runResult -> node.set("outcome", SimulationJson.outcome(runResult)));

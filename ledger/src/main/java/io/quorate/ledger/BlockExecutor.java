@@ -73,7 +73,8 @@ final class BlockExecutor {
     /** Ends the block after the included transactions. Call it once. */
     Execution finish() {
         ValidatorSet next = upkeep(this::endBlock);
-        return new Execution(StateTree.update(state), new StateChanges(state.changes()), receipts, events, next, totalWork);
+        return new Execution(
+                StateTree.update(state), new StateChanges(state.changes()), receipts, events, next, totalWork);
     }
 
     private boolean beginBlock(Overlay overlay, List<Event> emitted) {

@@ -13,7 +13,6 @@ import io.quorate.ledger.instances.Instance;
 import io.quorate.ledger.state.Overlay;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
 

@@ -92,7 +92,8 @@ final class EvidenceRules {
         if (verdict instanceof Verdict.Rejected<Evidence>) {
             throw FailureReason.INVALID_EVIDENCE.refusal();
         }
-        return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>()).run();
+        return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>())
+                .run();
     }
 
     private static ValidatorAccount account(ReadableState state, ValidatorSet set, ValidatorIndex validator) {
@@ -100,7 +101,8 @@ final class EvidenceRules {
     }
 
     /** Applies the penalties for one piece of evidence. */
-    private record Punishment(OperationContext context, Evidence evidence, Hash hash, ValidatorSet set, List<Slash> slashes) {
+    private record Punishment(
+            OperationContext context, Evidence evidence, Hash hash, ValidatorSet set, List<Slash> slashes) {
         Result run() {
             Staking staking = context.rules().staking();
             Epoch epoch = evidence.round().epoch();

@@ -1,22 +1,19 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.Operation.RevealBallot;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.accounts.Summary;
-import io.quorate.ledger.decisions.Prunings;
 import io.quorate.ledger.state.Overlay;
 import io.quorate.ledger.state.StateTree;
 import io.quorate.ledger.validators.ConsensusKeys;
 import io.quorate.ledger.validators.PastSets;
-import io.quorate.ledger.validators.Production;
-import io.quorate.ledger.validators.SlashRecords;
 import io.quorate.ledger.validators.StakeTotals;
 import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.ledger.window.TransactionWindow;
+import io.quorate.ledger.work.Price;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
@@ -25,13 +22,11 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -219,8 +214,10 @@ public final class Ledger implements Application {
             if (!block.tryInclude(transaction)) {
                 return proposing
                         ? block.finish()
-                        : new Outcome.Invalid(new Refusal(BLOCK_WORK_EXCEEDED,
-                                transaction + " takes the block over its limit of " + block.limit() + " units of work"));
+                        : new Outcome.Invalid(new Refusal(
+                                BLOCK_WORK_EXCEEDED,
+                                transaction + " takes the block over its limit of " + block.limit()
+                                        + " units of work"));
             }
         }
         return block.finish();
@@ -343,6 +340,7 @@ public final class Ledger implements Application {
     }
 
     private static Execution executed(Overlay overlay, ValidatorSet next) {
-        return new Execution(StateTree.update(overlay), new StateChanges(overlay.changes()), List.of(), List.of(), next, 0);
+        return new Execution(
+                StateTree.update(overlay), new StateChanges(overlay.changes()), List.of(), List.of(), next, 0);
     }
 }

@@ -1,9 +1,5 @@
 package io.quorate.ledger;
 
-import io.quorate.protocol.port.ReadableState;
-import java.nio.charset.StandardCharsets;
-import io.quorate.ledger.work.WorkMeter;
-import io.quorate.ledger.work.Price;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.DeleteValue;
@@ -19,10 +15,14 @@ import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
 import io.quorate.ledger.state.Overlay;
+import io.quorate.ledger.work.Price;
+import io.quorate.ledger.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,8 +35,10 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
 
     Effect execute(Transaction transaction) {
         // The size of the validator set bounds the work of evidence, and no fault may be too large to punish.
-        WorkMeter meter = Ledger.accuses(transaction) ? WorkMeter.unlimited() : new WorkMeter(Ledger.MAX_TRANSACTION_WORK);
-        OperationContext context = new OperationContext(new Overlay(state, meter), rules, block, transaction, new ArrayList<>());
+        WorkMeter meter =
+                Ledger.accuses(transaction) ? WorkMeter.unlimited() : new WorkMeter(Ledger.MAX_TRANSACTION_WORK);
+        OperationContext context =
+                new OperationContext(new Overlay(state, meter), rules, block, transaction, new ArrayList<>());
         Receipt receipt = decodeAndApply(context);
         return receipt instanceof Receipt.Ok
                 ? new Effect(receipt, meter.used(), context.state(), context.events())
@@ -94,7 +96,8 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
         } catch (RefusedException e) {
             return e.failure().toReceipt(context.transactionId(), results.size());
         } catch (WorkMeter.ExhaustedException e) {
-            return FailureReason.WORK_LIMIT_EXCEEDED.with(Failure.Detail.of(Ledger.MAX_TRANSACTION_WORK))
+            return FailureReason.WORK_LIMIT_EXCEEDED
+                    .with(Failure.Detail.of(Ledger.MAX_TRANSACTION_WORK))
                     .toReceipt(context.transactionId(), results.size());
         }
     }

@@ -1,30 +1,31 @@
 package io.quorate.ledger;
 
 import static io.quorate.ledger.LedgerTestChain.ANNA;
-import org.junit.jupiter.api.Tag;
-import java.util.ArrayList;
-import io.quorate.ledger.decisions.BallotRule;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.ledger.Operation.CastVote;
-import java.util.Collections;
-import io.quorate.ledger.decisions.DecisionRules;
-import java.time.Duration;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.LedgerTerms;
-import java.util.List;
-import io.quorate.ledger.Operation.OpenDecision;
-import java.util.Optional;
-import io.quorate.protocol.port.Application.Outcome;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.decisions.QuorumKind;
-import java.util.Random;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.protocol.types.Transaction;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.ledger.Operation.CastVote;
+import io.quorate.ledger.Operation.OpenDecision;
+import io.quorate.ledger.Operation.PruneDecision;
+import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.LedgerTerms;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Executed, restored and restarted nodes give the same verdict, work and roots for every block (ledger.md, Work). */
 class HistoryIndependenceTest {
@@ -74,7 +75,8 @@ class HistoryIndependenceTest {
             List<Transaction> taken = pending.subList(0, proposed.receipts().size());
             if (taken.size() < pending.size()) {
                 full++;
-                assertThat(nodes.execute(context, pending.subList(0, taken.size() + 1))).isInstanceOf(Outcome.Invalid.class);
+                assertThat(nodes.execute(context, pending.subList(0, taken.size() + 1)))
+                        .isInstanceOf(Outcome.Invalid.class);
             }
             assertThat(NodeHistories.agreed(nodes.execute(context, taken))).isEqualTo(NodeHistories.agreed(proposed));
             chain.block(time, taken);
@@ -90,8 +92,14 @@ class HistoryIndependenceTest {
             switch (block % 5) {
                 case 0 -> operations.add(new OpenDecision(topic, rules(random, time)));
                 case 4 -> operations.add(new PruneDecision(topic));
-                default -> VOTERS.stream().filter(id -> random.nextInt(4) > 0).forEach(id -> operations.add(new CastVote(
-                        id, topic, String.valueOf(random.nextInt(3)).repeat(Operation.MAX_VOTE_BYTES), Optional.empty())));
+                default ->
+                    VOTERS.stream()
+                            .filter(id -> random.nextInt(4) > 0)
+                            .forEach(id -> operations.add(new CastVote(
+                                    id,
+                                    topic,
+                                    String.valueOf(random.nextInt(3)).repeat(Operation.MAX_VOTE_BYTES),
+                                    Optional.empty())));
             }
         }
         Collections.shuffle(operations, random);
@@ -102,7 +110,11 @@ class HistoryIndependenceTest {
         BallotRule ballot = new BallotRule.Open(Optional.of(time.plus(Duration.ofMinutes(4L + random.nextInt(60)))));
         return switch (random.nextInt(4)) {
             case 0 -> Poll.rules(new Electorate.Listed(VOTERS), QuorumKind.SUPERMAJORITY, ballot);
-            case 1 -> Poll.rules(new Electorate.Grouped(List.of(VOTERS.subList(0, 2), VOTERS.subList(2, 4)), 2, 1), QuorumKind.GROUPS, ballot);
+            case 1 ->
+                Poll.rules(
+                        new Electorate.Grouped(List.of(VOTERS.subList(0, 2), VOTERS.subList(2, 4)), 2, 1),
+                        QuorumKind.GROUPS,
+                        ballot);
             default -> Poll.rules(new Electorate.Open(9), QuorumKind.MAJORITY, ballot);
         };
     }

@@ -1,22 +1,23 @@
 package io.quorate.ledger;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.ledger.state.StateTree;
+import io.quorate.ledger.state.TreePages;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.quorate.protocol.port.Application.Outcome;
 import java.util.Random;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.types.Receipt;
 import java.util.SortedMap;
-import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.protocol.types.Transaction;
 import java.util.TreeMap;
-import io.quorate.ledger.state.TreePages;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Nodes that reach the same states in different ways. One executes every block. At random heights, another is restored
@@ -70,7 +71,12 @@ final class NodeHistories {
     /** All of an outcome except the changes, whose derived entries may differ. */
     static List<Object> agreed(Outcome outcome) {
         return outcome instanceof Execution valid
-                ? List.of(valid.work(), valid.stateRoot(), Receipt.root(valid.receipts()), valid.next().hash(), valid.events())
+                ? List.of(
+                        valid.work(),
+                        valid.stateRoot(),
+                        Receipt.root(valid.receipts()),
+                        valid.next().hash(),
+                        valid.events())
                 : List.of(outcome);
     }
 

@@ -53,7 +53,13 @@ class ProposedBlockTest {
 
     @Test
     void aStackOverflowIsNoResultAndDoesNotStopTheNode() {
-        Outcome outcome = new GuardedApplication(chain.ledger()).execute(key -> { throw new StackOverflowError(); }, next(), List.of());
+        Outcome outcome = new GuardedApplication(chain.ledger())
+                .execute(
+                        key -> {
+                            throw new StackOverflowError();
+                        },
+                        next(),
+                        List.of());
 
         assertThat(outcome).isInstanceOf(Outcome.Invalid.class);
     }

@@ -43,8 +43,14 @@ class RestoredAtTheLimitTest {
     void aRestoredNodeGivesTheSameVerdictOnBothSidesOfTheLimit() {
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         BlockTime first = chain.time().plus(Duration.ofHours(1));
-        prepare(DEADLINES, i -> new OpenDecision("timed" + i, Poll.rules(new Electorate.Open(1), QuorumKind.MAJORITY,
-                new BallotRule.Open(Optional.of(first.plus(Duration.ofSeconds(i)))))));
+        prepare(
+                DEADLINES,
+                i -> new OpenDecision(
+                        "timed" + i,
+                        Poll.rules(
+                                new Electorate.Open(1),
+                                QuorumKind.MAJORITY,
+                                new BallotRule.Open(Optional.of(first.plus(Duration.ofSeconds(i)))))));
         prepare(LONG_VOTES, i -> vote("a", "long" + i, "x".repeat(Operation.MAX_VOTE_BYTES)));
         SortedMap<StateKey, byte[]> restored = RestoredStateTest.restored(chain.entries(), chain.root());
 
@@ -70,8 +76,11 @@ class RestoredAtTheLimitTest {
 
     private void prepare(int count, IntFunction<Operation> operation) {
         for (int from = 0; from < count; from += 100) {
-            assertThat(chain.block(chain.time(), IntStream.range(from, from + 100)
-                    .mapToObj(i -> chain.transaction(ANNA, operation.apply(i))).toList()))
+            assertThat(chain.block(
+                            chain.time(),
+                            IntStream.range(from, from + 100)
+                                    .mapToObj(i -> chain.transaction(ANNA, operation.apply(i)))
+                                    .toList()))
                     .hasOnlyElementsOfType(Receipt.Ok.class);
         }
     }
@@ -83,7 +92,9 @@ class RestoredAtTheLimitTest {
         IntStream.range(0, votes).forEach(i -> operations.add(vote("b", "long" + i, "y")));
         operations.add(new PutValue("padding", Bytes.of(new byte[padding]), Optional.empty()));
         operations.add(new RegisterInstance("a"));
-        return operations.stream().map(operation -> chain.transaction(ANNA, operation)).toList();
+        return operations.stream()
+                .map(operation -> chain.transaction(ANNA, operation))
+                .toList();
     }
 
     private static Operation vote(String instance, String topic, String value) {

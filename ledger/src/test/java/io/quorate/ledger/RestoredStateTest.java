@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.RandomChain.Step;
 import io.quorate.ledger.state.StateAudit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.types.Receipt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,8 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * network.md, Sync: a state from untrusted peers is checked against its root. {@link HistoryIndependenceTest}

@@ -1,23 +1,24 @@
 package io.quorate.ledger;
 
 import static io.quorate.ledger.LedgerTestChain.ANNA;
-import java.util.Arrays;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.ledger.Operation.CastVote;
-import io.quorate.protocol.port.Application.Execution;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
-import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.ledger.work.Price;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.Operation.RotateKey;
-import java.util.stream.Stream;
 import io.quorate.ledger.Operation.SubmitEvidence;
-import org.junit.jupiter.api.Test;
+import io.quorate.ledger.work.Price;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The limits on the work of a transaction and of a block (ledger.md, Work). */
 class WorkLimitTest {
@@ -39,10 +40,14 @@ class WorkLimitTest {
         RotateKey good = StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("next"));
         RotateKey bad = new RotateKey(good.newKey(), good.byOld(), good.byOld());
         assertThat(chain.fail("a", bad)).isEqualTo("INVALID_PROOF");
-        List<Transaction> block = Stream.generate(() -> chain.transaction(StakingChain.account("a"), bad)).limit(3_150).toList();
+        List<Transaction> block = Stream.generate(() -> chain.transaction(StakingChain.account("a"), bad))
+                .limit(3_150)
+                .toList();
 
-        assertThat(chain.outcome(block)).isInstanceOfSatisfying(Outcome.Invalid.class,
-                invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.BLOCK_WORK_EXCEEDED));
+        assertThat(chain.outcome(block))
+                .isInstanceOfSatisfying(
+                        Outcome.Invalid.class,
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.BLOCK_WORK_EXCEEDED));
     }
 
     @Test
@@ -54,11 +59,15 @@ class WorkLimitTest {
             chain.succeed(ANNA, new CastVote("a", "t" + i, "x".repeat(Operation.MAX_VOTE_BYTES), Optional.empty()));
             deciding[i] = new CastVote("b", "t" + i, "y", Optional.empty());
         }
-        List<Transaction> five = Stream.generate(() -> chain.transaction(ANNA, deciding)).limit(5).toList();
+        List<Transaction> five = Stream.generate(() -> chain.transaction(ANNA, deciding))
+                .limit(5)
+                .toList();
 
         assertThat(chain.tryBlock(chain.time(), five)).isInstanceOf(Outcome.Invalid.class);
-        assertThat(chain.block(chain.time(), five.subList(0, 4))).allSatisfy(receipt ->
-                assertThat(Failure.of((Receipt.Failed) receipt).reason()).isEqualTo(FailureReason.WORK_LIMIT_EXCEEDED));
+        assertThat(chain.block(chain.time(), five.subList(0, 4)))
+                .allSatisfy(receipt -> assertThat(
+                                Failure.of((Receipt.Failed) receipt).reason())
+                        .isEqualTo(FailureReason.WORK_LIMIT_EXCEEDED));
         assertThat(chain.decision("t0").orElseThrow().voteCount()).isOne();
         assertThat(chain.events(Ledger.DECISION_MADE)).isEmpty();
         chain.succeed(ANNA, Arrays.copyOf(deciding, deciding.length / 2));
@@ -66,19 +75,25 @@ class WorkLimitTest {
 
     @Test
     void theLongestTransactionCanBeDecodedWithinItsLimit() {
-        assertThat(Price.TRANSACTION.units() + Transaction.MAX_OPERATIONS * Price.OPERATION.units()
-                + Transaction.MAX_EVIDENCE_BYTES * Price.BYTE_READ.units()).isLessThan(Ledger.MAX_TRANSACTION_WORK);
+        assertThat(Price.TRANSACTION.units()
+                        + Transaction.MAX_OPERATIONS * Price.OPERATION.units()
+                        + Transaction.MAX_EVIDENCE_BYTES * Price.BYTE_READ.units())
+                .isLessThan(Ledger.MAX_TRANSACTION_WORK);
     }
 
     @Test
     void collusionOfTheLargestSetCanBePunishedButOnlyTheFirstEvidenceIsExempt() {
-        StakingChain chain = StakingChain.of(IntStream.range(0, ValidatorSet.LIMIT).mapToLong(i -> 10).toArray());
-        String[] all = IntStream.range(0, ValidatorSet.LIMIT).mapToObj(StakingChain::name).toArray(String[]::new);
+        StakingChain chain = StakingChain.of(
+                IntStream.range(0, ValidatorSet.LIMIT).mapToLong(i -> 10).toArray());
+        String[] all = IntStream.range(0, ValidatorSet.LIMIT)
+                .mapToObj(StakingChain::name)
+                .toArray(String[]::new);
         Transaction large = chain.transaction(ANNA, new SubmitEvidence(chain.collusion(chain.epoch(), 1, all)));
         Transaction small = chain.transaction(ANNA, new SubmitEvidence(chain.equivocation("a", chain.epoch(), 2)));
 
         assertThat(chain.outcome(List.of(small, large))).isInstanceOf(Outcome.Invalid.class);
-        Execution execution = (Execution) chain.outcome(List.of(chain.transaction(ANNA, new RegisterInstance("i")), large));
+        Execution execution =
+                (Execution) chain.outcome(List.of(chain.transaction(ANNA, new RegisterInstance("i")), large));
         assertThat(execution.receipts()).hasOnlyElementsOfType(Receipt.Ok.class);
         assertThat(execution.work()).isGreaterThan(Ledger.MAX_BLOCK_WORK);
     }

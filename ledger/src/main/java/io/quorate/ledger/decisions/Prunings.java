@@ -6,7 +6,6 @@ import io.quorate.ledger.state.RecordWriter;
 import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

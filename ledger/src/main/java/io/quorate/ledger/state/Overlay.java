@@ -1,7 +1,7 @@
 package io.quorate.ledger.state;
 
-import io.quorate.ledger.work.WorkMeter;
 import io.quorate.ledger.work.Price;
+import io.quorate.ledger.work.WorkMeter;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import java.util.Collections;

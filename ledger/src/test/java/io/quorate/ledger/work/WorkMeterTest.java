@@ -1,8 +1,9 @@
 package io.quorate.ledger.work;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
 
 class WorkMeterTest {
     private final WorkMeter meter = new WorkMeter(3 * Price.READ.units());
@@ -16,7 +17,8 @@ class WorkMeterTest {
 
     @Test
     void catchingTheExceptionDoesNotReviveTheMeter() {
-        assertThatThrownBy(() -> meter.charge(Price.READ, Long.MAX_VALUE)).isInstanceOf(WorkMeter.ExhaustedException.class);
+        assertThatThrownBy(() -> meter.charge(Price.READ, Long.MAX_VALUE))
+                .isInstanceOf(WorkMeter.ExhaustedException.class);
 
         assertThatThrownBy(() -> meter.charge(Price.READ, 0)).isInstanceOf(WorkMeter.ExhaustedException.class);
         assertThat(meter.used()).isEqualTo(3 * Price.READ.units());

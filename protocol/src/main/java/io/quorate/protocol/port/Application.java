@@ -103,7 +103,12 @@ public interface Application {
      * @param work the metered work of the block, in the application's units; equal on all nodes
      */
     record Execution(
-            Hash stateRoot, StateChanges changes, List<Receipt> receipts, List<Event> events, ValidatorSet next, long work)
+            Hash stateRoot,
+            StateChanges changes,
+            List<Receipt> receipts,
+            List<Event> events,
+            ValidatorSet next,
+            long work)
             implements Outcome {
         public Execution {
             receipts = List.copyOf(receipts);

@@ -172,7 +172,8 @@ class BlockTreeTest {
                 new StateChanges(changes),
                 List.of(),
                 List.of(),
-                ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[] {1}), new VotingPower(1)))), 0);
+                ValidatorSet.of(List.of(new Validator(PublicKey.of(new byte[] {1}), new VotingPower(1)))),
+                0);
     }
 
     @Test

@@ -26,7 +26,7 @@ public final class Fleet {
     private final Listener listener;
     private final Function<Scenario, RunResult> run;
     private final TreeMap<String, Long> mix = new TreeMap<>();
-    private final List<Failure> failures = new ArrayList<>();
+    private final List<FailedSeed> failures = new ArrayList<>();
     private long failed;
     private long runs;
     private long viewsRun;
@@ -40,7 +40,7 @@ public final class Fleet {
         void ran();
 
         /** A run failed. Called before {@link #ran}. */
-        void failed(Failure failure);
+        void failed(FailedSeed failure);
     }
 
     /** Creates a fleet whose runs have a number of views before the network heals. */
@@ -85,9 +85,9 @@ public final class Fleet {
             add(run.apply(RandomMix.of(seed, views)));
         } catch (OutOfMemoryError e) {
             exhausted = true;
-            add(Failure.of(seed, views, e));
+            add(FailedSeed.of(seed, views, e));
         } catch (RuntimeException | Error e) {
-            add(Failure.of(seed, views, e));
+            add(FailedSeed.of(seed, views, e));
         }
     }
 
@@ -99,13 +99,13 @@ public final class Fleet {
         }
     }
 
-    private synchronized void add(Failure failure) {
+    private synchronized void add(FailedSeed failure) {
         runs++;
         keep(failure);
         listener.ran();
     }
 
-    private void keep(Failure failure) {
+    private void keep(FailedSeed failure) {
         failed++;
         if (failures.size() < MAX_FAILURES) {
             failures.add(failure);
@@ -127,7 +127,7 @@ public final class Fleet {
             mix.merge(fault.getClass().getSimpleName(), 1L, Long::sum);
         }
         if (!runResult.isGood()) {
-            keep(Failure.of(runResult));
+            keep(FailedSeed.of(runResult));
         }
         listener.ran();
     }
@@ -163,7 +163,7 @@ public final class Fleet {
     }
 
     /** The first failures. */
-    public synchronized List<Failure> failures() {
+    public synchronized List<FailedSeed> failures() {
         return List.copyOf(failures);
     }
 }

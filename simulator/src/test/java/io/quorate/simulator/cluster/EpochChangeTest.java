@@ -67,7 +67,8 @@ class EpochChangeTest {
                             done.changes(),
                             done.receipts(),
                             done.events(),
-                            set(context.epoch().next()), done.work())
+                            set(context.epoch().next()),
+                            done.work())
                     : outcome;
         }
 

@@ -10,18 +10,18 @@ import java.util.Optional;
  * @param what description in one line
  * @param outcome result of the run, if it ended
  */
-public record Failure(long seed, long views, String what, Optional<RunResult> outcome) {
-    static Failure of(RunResult runResult) {
+public record FailedSeed(long seed, long views, String what, Optional<RunResult> outcome) {
+    static FailedSeed of(RunResult runResult) {
         String what = runResult
                 .violation()
                 .map(violation -> violation.invariant() + ": " + violation.getMessage())
                 .orElseThrow(() -> new IllegalArgumentException("a run that held is no failure"));
-        return new Failure(runResult.scenario().seed(), runResult.scenario().views(), what, Optional.of(runResult));
+        return new FailedSeed(runResult.scenario().seed(), runResult.scenario().views(), what, Optional.of(runResult));
     }
 
-    static Failure of(long seed, long views, Throwable error) {
+    static FailedSeed of(long seed, long views, Throwable error) {
         StackTraceElement[] trace = error.getStackTrace();
         String where = trace.length == 0 ? "" : ", at " + trace[0];
-        return new Failure(seed, views, "ERROR: " + error + where, Optional.empty());
+        return new FailedSeed(seed, views, "ERROR: " + error + where, Optional.empty());
     }
 }

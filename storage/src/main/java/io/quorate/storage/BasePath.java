@@ -264,7 +264,7 @@ public final class BasePath implements AutoCloseable {
     }
 
     /** Writes a small file atomically and durably. */
-    private static void writeDurably(Path directory, String name, String text) {
+    static void writeDurably(Path directory, String name, String text) {
         Path temporary = directory.resolve(name + ".new");
         try (FileChannel channel = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {

@@ -1,11 +1,11 @@
 package io.quorate.storage;
 
+import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Height;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The state at one height, read from a snapshot of the database and from what was not written yet. */
-public final class StateView implements StateSnapshot {
+public final class StateView implements StateSnapshot, SortedState {
     private final Database.View view;
     private final RecentState.Values recent;
     private final Runnable onClose;
@@ -39,13 +39,7 @@ public final class StateView implements StateSnapshot {
         return recent.get(key).orElseGet(() -> view.get(Column.STATE, key.toBytes()));
     }
 
-    /**
-     * Entries in the order of their keys. For one thread at a time.
-     *
-     * @param from the first key
-     * @param to the key before which to end
-     * @param bytes how much to read before ending; less is read only if the range has no more
-     */
+    @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
         NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
         sorted = Optional.of(changed);
@@ -55,7 +49,7 @@ public final class StateView implements StateSnapshot {
         long read = 0;
         while (true) {
             List<StateEntry> stored = entries(view.range(Column.STATE, next, to, bytes));
-            boolean last = bytes(stored) < bytes;
+            boolean last = StateEntry.bytes(stored) < bytes;
             TreeMap<StateKey, Optional<byte[]>> merged = new TreeMap<>();
             stored.forEach(entry -> merged.put(entry.key(), Optional.of(entry.value())));
             long added = 0;
@@ -70,13 +64,13 @@ public final class StateView implements StateSnapshot {
             }
             List<StateEntry> more = firstOf(merged, bytes - read);
             entries.addAll(more);
-            read += bytes(more);
+            read += StateEntry.bytes(more);
             if (last || read >= bytes) {
                 return entries;
             }
             // Some of what was read has been deleted since, or is shorter now.
             left = left.tailSet(merged.lastKey(), false);
-            next = after(merged.lastKey());
+            next = merged.lastKey().successor();
         }
     }
 
@@ -94,19 +88,6 @@ public final class StateView implements StateSnapshot {
             }
         }
         return entries;
-    }
-
-    /** The first possible key after another one. */
-    public static byte[] after(StateKey key) {
-        byte[] bytes = key.toBytes();
-        return Arrays.copyOf(bytes, bytes.length + 1);
-    }
-
-    /** Length of all keys and values. */
-    public static long bytes(List<StateEntry> entries) {
-        return entries.stream()
-                .mapToLong(entry -> entry.key().length() + entry.value().length)
-                .sum();
     }
 
     static List<StateEntry> entries(List<Database.Entry> stored) {

@@ -1,9 +1,9 @@
 package io.quorate.storage;
 
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StagingStore;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
@@ -14,48 +14,29 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.storage.Records.HeadMark;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Writes a store that begins with a snapshot instead of genesis: first the state, in parts, then the block that it
- * follows. The store grows in a directory of its own below the base path, and moves to its place when it is complete.
+ * follows. The store grows in the {@link StagingDirectory}, and moves to its place when it is complete.
  * So an interrupted restoration can go on, and is never taken for a whole store. Nothing is verified here. Not
  * thread-safe.
  */
-public final class StoreRestorer implements AutoCloseable {
-    private static final String DIRECTORY = "restoring";
+public final class StoreRestorer implements StagingStore {
+
     private static final byte[] PROGRESS = "restoring".getBytes(StandardCharsets.US_ASCII);
     private static final long CACHE_BYTES = 16L << 20;
 
-    private final Path target;
     private final BasePath base;
     private final Database database;
     private final StateCache cache = new StateCache(CACHE_BYTES);
     private boolean open = true;
 
-    /**
-     * The block that the store begins with.
-     *
-     * @param genesis the genesis block with the start of epoch 1
-     * @param head the block after which the state is
-     * @param epoch the epoch of the next block
-     * @param origin the certified headers from genesis to the head, that included. The block that the epoch began with
-     *     is among them, unless it is genesis. None if the head is the genesis block of a restarted chain
-     */
-    public record Beginning(Commit genesis, Block head, EpochStart epoch, List<Step> origin) {
-        public Beginning {
-            origin = List.copyOf(origin);
-        }
-    }
-
-    private StoreRestorer(Path target, BasePath base, Database database) {
-        this.target = target;
+    private StoreRestorer(BasePath base, Database database) {
         this.base = base;
         this.database = database;
     }
@@ -83,24 +64,26 @@ public final class StoreRestorer implements AutoCloseable {
     /** Begins to restore the store of a base path, or goes on after an interruption. */
     public static StoreRestorer open(BasePath base, ChainId chain) {
         checkReplaceable(base);
-        Path directory = base.root().resolve(DIRECTORY);
-        if (Files.exists(directory) && !BasePath.isIn(directory)) {
-            discard(base); // deleting it was interrupted
+        Path directory = StagingDirectory.in(base);
+        StagingDirectory staging = new StagingDirectory(base, chain);
+        if (Files.exists(directory.resolve(StagingDirectory.SEAL))
+                || (Files.exists(directory) && !BasePath.isIn(directory))) {
+            staging.discard(); // installing or deleting it was interrupted
         }
         BasePath own = BasePath.open(directory);
         boolean opened = false;
         try {
             Database database = Database.open(own.database(), base.nativeLibraries(), RocksLimits.DEFAULT);
             RocksBlockStore.checkChain(own, database, chain);
-            StoreRestorer restorer = new StoreRestorer(base.database(), own, database);
+            StoreRestorer restorer = new StoreRestorer(own, database);
             opened = true;
             if (restorer.progress().isPresent()
                     || restorer.last(new byte[] {0}, new byte[] {-1}).isEmpty()) {
                 return restorer;
             }
-            // The end was interrupted, before the store moved to its place.
+            // The end was interrupted, before the store was sealed.
             restorer.close();
-            discard(base);
+            staging.discard();
             return open(base, chain);
         } finally {
             if (!opened) {
@@ -109,36 +92,27 @@ public final class StoreRestorer implements AutoCloseable {
         }
     }
 
-    /** Deletes what an interrupted restoration has left. */
-    public static void discard(BasePath base) {
-        try {
-            Snapshots.delete(base.root().resolve(DIRECTORY));
-        } catch (IOException e) {
-            throw failed(base.root().resolve(DIRECTORY), e);
-        }
-    }
-
-    /** What the last {@link #put} has noted. */
+    @Override
     public Optional<byte[]> progress() {
         return database.get(Column.META, PROGRESS);
     }
 
-    /** The state as written so far. */
+    @Override
     public ReadableState state() {
         return key -> cache.get(key, missed -> database.get(Column.STATE, missed.toBytes()));
     }
 
-    /** Entries as by {@link StateView#entries}. */
+    @Override
     public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
         return StateView.entries(database.range(Column.STATE, from, to, bytes));
     }
 
-    /** The last entry that is written from one key on and before another one, if any. */
+    @Override
     public Optional<StateKey> last(byte[] from, byte[] to) {
         return database.last(Column.STATE, from, to).map(StateKey::of);
     }
 
-    /** Writes entries together with a note of the progress. */
+    @Override
     public void put(StateChanges entries, byte[] progress) {
         try (Database.Changes changes = database.new Changes()) {
             entries.entries().forEach((key, value) -> {
@@ -154,7 +128,7 @@ public final class StoreRestorer implements AutoCloseable {
         cache.commit(entries.entries());
     }
 
-    /** Deletes the entries from one key on up to another one, which stays. */
+    @Override
     public void delete(byte[] from, byte[] to) {
         try (Database.Changes changes = database.new Changes()) {
             changes.deleteRange(Column.STATE, from, to);
@@ -163,11 +137,8 @@ public final class StoreRestorer implements AutoCloseable {
         cache.clear();
     }
 
-    /**
-     * Writes the first block, and moves the store to its place. Then this object is closed. A store in that place is
-     * deleted: the caller has checked that it has no block after genesis.
-     */
-    public void finish(Beginning beginning) {
+    @Override
+    public void seal(Beginning beginning) {
         Block head = beginning.head();
         EpochStart epoch = beginning.epoch();
         try (Database.Changes changes = database.new Changes()) {
@@ -194,17 +165,7 @@ public final class StoreRestorer implements AutoCloseable {
             changes.writeDurably();
         }
         close();
-        try {
-            if (Files.exists(target)) {
-                Files.move(target, base.root().resolve("replaced"), StandardCopyOption.ATOMIC_MOVE);
-            }
-            Files.move(base.database(), target, StandardCopyOption.ATOMIC_MOVE);
-            BasePath.syncNames(target.resolveSibling(""));
-            BasePath.syncNames(base.root());
-            Snapshots.delete(base.root());
-        } catch (IOException e) {
-            throw failed(target, e);
-        }
+        BasePath.writeDurably(base.root(), StagingDirectory.SEAL, head.height().number() + "\n");
     }
 
     private static void put(Database.Changes changes, Block block) {
@@ -222,10 +183,6 @@ public final class StoreRestorer implements AutoCloseable {
 
     private static void put(Database.Changes changes, EpochStart start) {
         changes.put(Column.EPOCHS, Records.key(start.epoch()), Records.encode(start));
-    }
-
-    private static StorageException failed(Path path, IOException e) {
-        return new StorageException("cannot write " + path + BasePath.advised(e), e);
     }
 
     @Override

@@ -138,7 +138,7 @@ class RecentStateTest {
 
         int bytes = 1 + random.nextInt(500);
         List<StateEntry> first = seen.view.entries(from, new byte[] {-1}, bytes);
-        if (StateView.bytes(first) < bytes) {
+        if (StateEntry.bytes(first) < bytes) {
             assertThat(first).as("callers take a short part for the last").hasSameSizeAs(keys);
         }
     }

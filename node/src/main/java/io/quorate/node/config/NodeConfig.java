@@ -4,6 +4,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
@@ -55,10 +57,32 @@ public record NodeConfig(
      * @param kept number of the newest blocks that are kept, at least {@link #LEAST_KEPT}; empty if all are
      * @param snapshotInterval number of heights between two snapshots
      * @param sync how a store without blocks is filled
+     * @param discardHistory whether even an archive node may replace its blocks by a snapshot
+     * @param trusted a block that the operator knows to be final
      */
-    public record Storage(Path basePath, boolean temporary, Optional<Integer> kept, int snapshotInterval, Sync sync) {
+    public record Storage(
+            Path basePath,
+            boolean temporary,
+            Optional<Integer> kept,
+            int snapshotInterval,
+            Sync sync,
+            boolean discardHistory,
+            Optional<Pin> trusted) {
         /** Peers that catch up, receipts and subscriptions need recent blocks. */
         public static final int LEAST_KEPT = 1_000;
+
+        /** Whether the node gives up its blocks for a snapshot when it is left behind. */
+        public SyncConfig.History history() {
+            if (kept.isPresent() || discardHistory) {
+                return SyncConfig.History.DISCARD;
+            }
+            return sync == Sync.SNAPSHOT ? SyncConfig.History.KEEP_ONCE_SYNCED : SyncConfig.History.KEEP;
+        }
+
+        /** Heights between the snapshots for peers. The blocks after the newest are never pruned, so it must be recent. */
+        public int servedSnapshotInterval() {
+            return Math.min(snapshotInterval, kept.orElse(snapshotInterval));
+        }
     }
 
     /** How a new node gets the state of the chain. */
@@ -288,20 +312,22 @@ public record NodeConfig(
         Optional<Integer> kept = settings.get(Setting.PRUNING);
         int interval = settings.get(Setting.SNAPSHOT_INTERVAL);
         Sync sync = settings.get(Setting.SYNC);
+        boolean discardHistory = settings.get(Setting.DISCARD_HISTORY);
+        Optional<Pin> trusted = settings.find(Setting.TRUSTED);
         if (settings.get(Setting.TMP)) {
             Path directory = Path.of(System.getProperty("java.io.tmpdir"));
             // The process id is not unique: in a container it is always the same, and an earlier run may have left its
             // directory.
             String name =
                     "quorate-" + ProcessHandle.current().pid() + "-" + Long.toHexString(new SecureRandom().nextLong());
-            return new Storage(directory.resolve(name), true, kept, interval, sync);
+            return new Storage(directory.resolve(name), true, kept, interval, sync, discardHistory, trusted);
         }
 
         Path basePath = settings.find(Setting.BASE_PATH)
                 .orElseGet(() -> standardPath(genesis, environment)
                         .resolve(identity.development().map(DevelopmentKeys::id).orElse("")))
                 .toAbsolutePath();
-        return new Storage(basePath, false, kept, interval, sync);
+        return new Storage(basePath, false, kept, interval, sync, discardHistory, trusted);
     }
 
     private static Path standardPath(Genesis genesis, Map<String, String> environment) {

@@ -1,6 +1,7 @@
 package io.quorate.node.config;
 
 import ch.qos.logback.classic.Level;
+import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +56,13 @@ public record Setting<T>(
             SettingTypes.SYNC,
             "blocks",
             "How a new node begins: it executes all blocks, or starts from a snapshot of its peers.");
+    static final Setting<Pin> TRUSTED = of(
+            "trusted",
+            "HEIGHT:ID",
+            SettingTypes.PIN,
+            "A block known to be final. Snapshots are verified from it, and the node stops if its chain has another one.");
+    static final Setting<Boolean> DISCARD_HISTORY =
+            flag("discard-history", "Let an archive node that is left behind replace all its blocks by a snapshot.");
     static final Setting<Integer> SNAPSHOT_INTERVAL = of(
             "snapshot-interval",
             "N",

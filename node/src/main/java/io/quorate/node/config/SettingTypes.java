@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.client.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
@@ -35,6 +36,7 @@ final class SettingTypes {
     static final ValueType<NodeConfig.Sync> SYNC = either(NodeConfig.Sync.BLOCKS, NodeConfig.Sync.SNAPSHOT);
     static final ValueType<Optional<Integer>> PRUNING = new ValueType<>(
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));
+    static final ValueType<Pin> PIN = new ValueType<>(SettingTypes::pin, pin -> quoted(pin.toString()));
     static final ValueType<LogConfig.Format> LOG_FORMAT = either(LogConfig.Format.TEXT, LogConfig.Format.JSON);
     static final ValueType<List<String>> LIST = new ValueType<>(
             SettingTypes::list,
@@ -97,6 +99,15 @@ final class SettingTypes {
         }
         int least = NodeConfig.Storage.LEAST_KEPT;
         return Optional.of(number(text, least, MOST, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
+    }
+
+    private static Pin pin(String text) {
+        try {
+            return Pin.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "is not HEIGHT:ID, a block's height and its id of 64 hexadecimal digits", e);
+        }
     }
 
     private static boolean flag(String text) {

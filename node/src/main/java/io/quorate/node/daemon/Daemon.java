@@ -9,6 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -39,32 +41,24 @@ public final class Daemon {
             throws InterruptedException {
         CountDownLatch stopped = new CountDownLatch(1);
         AtomicInteger status = new AtomicInteger();
-        CompletableFuture<Node> running = new CompletableFuture<>();
+        RunningNode running = new RunningNode();
         AtomicBoolean stopping = new AtomicBoolean();
         Thread main = Thread.currentThread();
         // Before the start, which a signal may end, too.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status, running), "shutdown"));
         Signals.on("HUP", () -> reload(reloadConfig, running));
-        try (Servers servers = Servers.start(config, keys)) {
-            running.complete(servers.node());
-            if (stopping.get()) {
-                main.interrupt(); // a library may have swallowed the interrupt during the start
+        try {
+            Servers servers = Servers.start(config, keys);
+            while (serve(servers, running, stopping, status)) {
+                servers = servers.restart(config);
             }
-            Object ending = CompletableFuture.anyOf(
-                            servers.node().failure(), servers.node().halted())
-                    .get();
-            if (ending instanceof Throwable cause) {
-                status.set(1); // stays 1 even if a signal arrives during the shutdown
-                throw OperatorException.failure("the node stopped: " + cause.getMessage(), cause);
-            }
-            LOG.info("stopping at the configured height {}; a quorum has this block", ending);
         } catch (InterruptedException e) {
             LOG.info("stopping");
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (RuntimeException | LinkageError e) {
-            if (!stopping.get() || running.isDone()) {
+            if (!stopping.get() || running.isStarted()) {
                 throw e;
             }
             LOG.info("stopping during the start");
@@ -77,15 +71,42 @@ public final class Daemon {
         }
     }
 
+    /** Waits until the node ends, and closes it. Returns whether it is to start again, from a snapshot. */
+    private static boolean serve(Servers servers, RunningNode running, AtomicBoolean stopping, AtomicInteger status)
+            throws InterruptedException, ExecutionException {
+        try (servers) {
+            Node node = servers.node();
+            running.started(node);
+            if (stopping.get()) {
+                Thread.currentThread().interrupt(); // a library may have swallowed the interrupt during the start
+            }
+            Object ending = CompletableFuture.anyOf(node.failure(), node.halted(), node.restored())
+                    .get();
+            if (ending instanceof Throwable cause) {
+                status.set(1); // stays 1 even if a signal arrives during the shutdown
+                throw OperatorException.failure("the node stopped: " + cause.getMessage(), cause);
+            }
+            if (node.halted().isDone()) {
+                LOG.info(
+                        "stopping at the configured height {}; a quorum has this block",
+                        node.halted().get());
+                return false;
+            }
+            LOG.info("restarting from the snapshot of block {}; the signing journal is kept", ending);
+            running.restarting();
+        }
+        return !stopping.get();
+    }
+
     /**
      * Applies the settings that can change while the node runs: log levels and reserved peers. If any setting is wrong,
      * none changes (operations.md, Changing settings while it runs).
      */
-    private static synchronized void reload(Supplier<NodeConfig> reloadConfig, CompletableFuture<Node> running) {
-        Node node = running.join(); // a signal during the start waits here
+    private static synchronized void reload(Supplier<NodeConfig> reloadConfig, RunningNode running) {
+        running.awaitFirstStart(); // a signal during the start waits here
         try {
             NodeConfig fresh = reloadConfig.get();
-            node.reserve(fresh.network().reserved());
+            running.reserve(fresh.network().reserved());
             LOG.info(
                     "read the settings again: log level {}{}, {} reserved nodes",
                     fresh.log().level(),
@@ -113,18 +134,14 @@ public final class Daemon {
 
     /** Shutdown hook: interrupts the main thread, which closes everything in order, and waits for it. */
     private static void stop(
-            Thread main,
-            AtomicBoolean stopping,
-            CountDownLatch stopped,
-            AtomicInteger status,
-            CompletableFuture<Node> running) {
+            Thread main, AtomicBoolean stopping, CountDownLatch stopped, AtomicInteger status, RunningNode running) {
         if (stopped.getCount() == 0) {
             return; // the node stopped by itself and set the exit status
         }
         stopping.set(true);
         main.interrupt();
         try {
-            boolean starting = !running.isDone();
+            boolean starting = !running.isStarted();
             // Parts of the start cannot be interrupted. No caller waits yet, and the files are safe at any time.
             if (stopped.await(STOP_SECONDS, TimeUnit.SECONDS) || starting) {
                 // A requested stop is a success, but Java would exit with the signal's number.
@@ -135,6 +152,36 @@ public final class Daemon {
             Runtime.getRuntime().halt(1);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The node for signal handlers. Reloaded settings outlast a restart within the process. Thread-safe. */
+    private static final class RunningNode {
+        private final CompletableFuture<Boolean> firstStart = new CompletableFuture<>();
+        private Optional<Node> node = Optional.empty();
+        private Optional<List<String>> reserved = Optional.empty();
+
+        synchronized void started(Node started) {
+            node = Optional.of(started);
+            reserved.ifPresent(started::reserve);
+            firstStart.complete(true);
+        }
+
+        synchronized void restarting() {
+            node = Optional.empty();
+        }
+
+        synchronized boolean isStarted() {
+            return node.isPresent();
+        }
+
+        void awaitFirstStart() {
+            firstStart.join();
+        }
+
+        synchronized void reserve(List<String> nodes) {
+            node.ifPresent(started -> started.reserve(nodes));
+            reserved = Optional.of(nodes);
         }
     }
 }

@@ -44,14 +44,25 @@ final class Servers implements AutoCloseable {
     private final Node node;
     private final RpcServer rpc;
     private final MetricsServer metrics;
+    private final String operatorToken;
 
-    private Servers(Node node, RpcServer rpc, MetricsServer metrics) {
+    private Servers(Node node, RpcServer rpc, MetricsServer metrics, String operatorToken) {
+        this.operatorToken = operatorToken;
         this.node = node;
         this.rpc = rpc;
         this.metrics = metrics;
     }
 
     static Servers start(NodeConfig config, Supplier<NodeKeys> keys) {
+        return start(config, keys, TokenFile.random());
+    }
+
+    /** Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid. */
+    Servers restart(NodeConfig config) {
+        return start(config, node::keys, operatorToken);
+    }
+
+    private static Servers start(NodeConfig config, Supplier<NodeKeys> keys, String operatorToken) {
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
             Node node = Node.start(config, keys);
@@ -63,7 +74,7 @@ final class Servers implements AutoCloseable {
             Optional<String> operator =
                     settings.access().token().isPresent() || config.genesis().development()
                             ? Optional.empty()
-                            : Optional.of(TokenFile.random());
+                            : Optional.of(operatorToken);
             Path file = config.storage().basePath().resolve(OPERATOR_TOKEN);
             if (operator.isPresent()) {
                 TokenFile.replace(file, operator.get());
@@ -76,7 +87,7 @@ final class Servers implements AutoCloseable {
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            return new Servers(node, rpc, metrics);
+            return new Servers(node, rpc, metrics, operatorToken);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
             throw e;

@@ -10,7 +10,7 @@ public enum Progress {
     CATCHING_UP,
     /** Peers are ahead, and may yet send the next block. */
     BEHIND,
-    /** Peers are ahead, and do not send the next block. */
+    /** A later block is proven final, and peers have pruned the next one: the node needs a snapshot. */
     LEFT_BEHIND,
     /** No block becomes final, and no peer is ahead. */
     STALLED,

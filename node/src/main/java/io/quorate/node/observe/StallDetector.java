@@ -1,6 +1,7 @@
 package io.quorate.node.observe;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class StallDetector {
 
     private long warnedNanos;
     private volatile Optional<String> reason = Optional.of("it has just started");
+    private volatile SyncStatus sync = new SyncStatus.Following();
     private volatile Progress progress = Progress.STARTING;
 
     /**
@@ -78,6 +80,11 @@ public final class StallDetector {
     static long limitNanos(Duration blockInterval) {
         return Math.max(
                 LIMIT.toNanos(), blockInterval.multipliedBy(LIMIT_INTERVALS).toNanos());
+    }
+
+    /** Snapshot sync has a new status. Only that can say that the node is left behind. */
+    public void onSyncStatus(SyncStatus status) {
+        sync = status;
     }
 
     /** Why the node does not follow the chain; empty if it does. */
@@ -118,21 +125,28 @@ public final class StallDetector {
         boolean finalizing = started && now - madeNanos <= limitNanos;
         Optional<Long> ahead = heightAhead(peers);
         levelNanos = ahead.isEmpty() ? now : levelNanos;
-        if (finalizing || (started && moves && snapshot.syncTarget().isPresent())) {
+        Optional<String> leftBehind = LeftBehindText.of(sync, height).filter(text -> !finalizing);
+        if (leftBehind.isPresent()) {
+            warn(Progress.LEFT_BEHIND, leftBehind.get(), now);
+        } else if (finalizing || (started && moves && snapshot.syncTarget().isPresent())) {
             reason = Optional.empty();
             progress = finalizing ? Progress.FINALIZING : Progress.CATCHING_UP;
         } else if (ahead.isPresent() && (moves || now - levelNanos <= limitNanos)) {
             reason = Optional.of("this node is behind its peers, which say that they are at height " + ahead.get());
             progress = Progress.BEHIND;
         } else if (started || !moves) {
-            String why = ahead.map(this::leftBehind)
+            String why = ahead.map(this::notServed)
                     .orElseGet(() -> explain(snapshot, peers, secondsWithoutBlock(snapshot, now)));
-            reason = Optional.of(why);
-            progress = ahead.isPresent() ? Progress.LEFT_BEHIND : Progress.STALLED;
-            if (now - warnedNanos > WARN_INTERVAL_NANOS) {
-                warnedNanos = now;
-                LOG.warn("{}", why);
-            }
+            warn(ahead.isPresent() ? Progress.BEHIND : Progress.STALLED, why, now);
+        }
+    }
+
+    private void warn(Progress found, String why, long now) {
+        reason = Optional.of(why);
+        progress = found;
+        if (now - warnedNanos > WARN_INTERVAL_NANOS) {
+            warnedNanos = now;
+            LOG.warn("{}", why);
         }
     }
 
@@ -163,13 +177,9 @@ public final class StallDetector {
         return Math.max(TimeUnit.NANOSECONDS.toSeconds(now - madeNanos), TimeUnit.MILLISECONDS.toSeconds(ageMillis));
     }
 
-    private String leftBehind(long ahead) {
-        return "this node is left behind at height " + height + ": its peers say that they are at height " + ahead
-                + ", but none sends the next block, so most likely they have pruned it" + ADVICE
-                + (height == 0
-                        ? "start this node again"
-                        : "if their operators confirm that height, stop this node, move db out of its base path, keep it, and start the node")
-                + " with --sync snapshot, or connect it to a node that keeps all blocks";
+    private String notServed(long ahead) {
+        return "this node is behind its peers, which say that they are at height " + ahead + ", but block "
+                + (height + 1) + " has not arrived";
     }
 
     private String explain(ReplicaSnapshot snapshot, List<PeerSummary> peers, long seconds) {

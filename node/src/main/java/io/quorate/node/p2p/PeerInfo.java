@@ -35,12 +35,4 @@ public record PeerInfo(
         long bytesOut,
         long queuedBytes,
         long dropped,
-        int faultPoints) {
-    /** What the software of a node that serves snapshots calls itself. Others would not understand a request. */
-    public static final String SERVES_SNAPSHOTS = "quorate +snapshots";
-
-    /** Whether the peer can be asked for snapshots. */
-    public boolean servesSnapshots() {
-        return software.equals(SERVES_SNAPSHOTS);
-    }
-}
+        int faultPoints) {}

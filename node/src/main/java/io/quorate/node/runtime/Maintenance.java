@@ -2,12 +2,12 @@ package io.quorate.node.runtime;
 
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.NodeService.Removal;
-import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.sync.Retention;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.Snapshots;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -31,13 +31,7 @@ final class Maintenance implements AutoCloseable {
     /** Blocks removed by one task: a second's work or two, so that other tasks and a stop need not wait long. */
     private static final int MAX_REMOVED = 10_000;
 
-    /** Blocks removed by one automatic task. There is one a second, so votes are not delayed. */
-    private static final int MAX_REMOVED_AUTOMATICALLY = 2_000;
-
-    /**
-     * Automatic removal begins with so many surplus blocks, or a quarter of those that are kept. Freeing their space
-     * rewrites the indexes of all blocks, so it must not happen often.
-     */
+    /** See {@link Retention}. There is at most one batch a second, so votes are not delayed. */
     static final int MIN_SURPLUS = 1_000;
 
     /** Calls of {@link #startDue}, about one a second, until a failed removal is repeated. */
@@ -46,7 +40,7 @@ final class Maintenance implements AutoCloseable {
     private final RocksBlockStore store;
     private final Snapshots snapshots;
     private final Supplier<Height> durable;
-    private final Optional<Integer> kept;
+    private final Optional<Retention> retention;
     private final SnapshotSchedule schedule;
     private int sinceFailure;
     private int sinceReclaiming;
@@ -64,30 +58,29 @@ final class Maintenance implements AutoCloseable {
      *
      * @param durable returns the height up to which all blocks are on disk
      */
-    Maintenance(RocksBlockStore store, Snapshots snapshots, Supplier<Height> durable, NodeConfig.Storage settings) {
+    Maintenance(
+            RocksBlockStore store,
+            Snapshots snapshots,
+            Supplier<Height> durable,
+            Genesis genesis,
+            NodeConfig.Storage settings) {
         this.store = store;
         this.snapshots = snapshots;
         this.durable = durable;
-        this.kept = settings.kept();
+        this.retention = settings.kept().map(kept -> new Retention(store, genesis, kept, MIN_SURPLUS));
         this.schedule = new SnapshotSchedule(settings.snapshotInterval(), durable.get(), System::nanoTime);
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /**
-     * Starts the tasks that are due by the settings. Called about once a second, always by the same thread.
-     *
-     * @param leastAge no block is removed that is younger than this, by the time of the newest one
-     */
-    void startDue(Duration leastAge) {
-        if (schedule.take(durable.get())) {
+    /** Starts the tasks that are due by the settings. Called about once a second, always by the same thread. */
+    void startDue(Retention.Demand demand) {
+        if (schedule.take(demand.durable())) {
             logFailure(takeSnapshot());
         }
-        kept.ifPresent(keep -> removeSurplus(keep, leastAge));
+        retention.ifPresent(policy -> prune(policy, demand));
         // Each removal that is still to come would rewrite the indexes again.
-        boolean removing = !pruning.isDone()
-                || (leastAge.isZero()
-                        && !pruning.isCompletedExceptionally()
-                        && pruning.join().more());
+        boolean removing =
+                !pruning.isDone() || retention.filter(Retention::hasMore).isPresent();
         if (!removing
                 && store.canReclaimSpace()
                 && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= PAUSE : reclaiming.isDone())) {
@@ -108,29 +101,17 @@ final class Maintenance implements AutoCloseable {
         });
     }
 
-    private void removeSurplus(int keep, Duration leastAge) {
+    private void prune(Retention policy, Retention.Demand demand) {
         if (!pruning.isDone() || (pruning.isCompletedExceptionally() && ++sinceFailure < PAUSE)) {
             return;
         }
         sinceFailure = 0;
-        boolean begun = !pruning.isCompletedExceptionally() && pruning.join().more();
-        long surplus = durable.get().number() + 1 - keep - store.oldest().number();
-        boolean due = begun || surplus >= Math.max(MIN_SURPLUS, keep / 4);
-        if (due
-                && !isYounger(
-                        store.oldest().plus(Math.max(0, Math.min(surplus, MAX_REMOVED_AUTOMATICALLY))), leastAge)) {
-            pruning = removeOld(keep, MAX_REMOVED_AUTOMATICALLY);
-            logFailure(pruning);
-        }
-    }
 
-    private boolean isYounger(Height height, Duration age) {
-        return BlockStore.ifReadable(() -> store.header(height))
-                .flatMap(header -> store.head()
-                        .filter(head -> header.time()
-                                .plus(age)
-                                .isAfter(head.block().header().time())))
-                .isPresent();
+        policy.step(demand).ifPresent(below -> {
+            boolean lastBatch = !policy.hasMore();
+            pruning = enqueue(() -> remove(below, lastBatch));
+            logFailure(pruning);
+        });
     }
 
     CompletableFuture<Snapshots.Taken> takeSnapshot() {
@@ -142,21 +123,18 @@ final class Maintenance implements AutoCloseable {
     }
 
     CompletableFuture<Removal> removeOld(long keep) {
-        return removeOld(keep, MAX_REMOVED);
+        return enqueue(() -> remove(new Height(Math.max(0, durable.get().number() + 1 - keep)), true));
     }
 
-    private CompletableFuture<Removal> removeOld(long keep, int most) {
-        return enqueue(() -> {
-            Height below = new Height(Math.max(0, durable.get().number() + 1 - keep));
-            int removed = store.pruneBlocks(below, most);
-            Height oldest = store.oldest();
-            boolean more = below.isAfter(oldest);
-            if (removed > 0 && !more) {
-                store.reclaimSpace();
-                LOG.info("removed old blocks; the oldest is now {}", oldest);
-            }
-            return new Removal(oldest, removed, more);
-        });
+    private Removal remove(Height below, boolean lastBatch) {
+        int removed = store.pruneBlocks(below, MAX_REMOVED);
+        Height oldest = store.oldest();
+        boolean more = below.isAfter(oldest);
+        if (removed > 0 && !more && lastBatch) {
+            store.reclaimSpace();
+            LOG.info("removed old blocks; the oldest is now {}", oldest);
+        }
+        return new Removal(oldest, removed, more);
     }
 
     private <T> CompletableFuture<T> enqueue(Supplier<T> work) {

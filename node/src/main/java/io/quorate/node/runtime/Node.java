@@ -69,6 +69,14 @@ public final class Node implements NodeService, AutoCloseable {
         return parts.halted;
     }
 
+    /**
+     * Completes with the height of a verified snapshot, after the node was left behind. Close the node and start it again: the
+     * snapshot then replaces its database.
+     */
+    public CompletableFuture<Height> restored() {
+        return parts.restored;
+    }
+
     /** The node's metrics in Prometheus' text format. */
     public String scrape() {
         return parts.instruments.metrics().scrape();

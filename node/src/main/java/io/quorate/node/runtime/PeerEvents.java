@@ -9,7 +9,8 @@ import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.runtime.core.Published;
 import io.quorate.node.runtime.core.VerifierPool;
-import io.quorate.node.snapshot.SnapshotServer;
+import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.types.Message;
@@ -30,7 +31,7 @@ record PeerEvents(
         Published published,
         PeerHeights heights,
         UnreachableBootnodes unreachableBootnodes,
-        SnapshotServer snapshots,
+        SnapshotService snapshots,
         LoadShedding loadShedding,
         Predicate<PeerId> isStranger,
         PeerLog log,
@@ -83,7 +84,8 @@ record PeerEvents(
     private boolean isShed(PeerId peer, Message message) {
         boolean asksForStoredData = message instanceof Message.RangeRequest
                 || message instanceof Message.BlockRequest
-                || message instanceof Message.SnapshotMessage;
+                || (message instanceof Message.SnapshotMessage snapshot
+                        && SnapshotContent.expectsReply(snapshot.content()));
         return asksForStoredData && isStranger.test(peer) && !loadShedding.admitsRequest();
     }
 

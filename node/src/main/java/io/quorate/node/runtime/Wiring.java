@@ -5,7 +5,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
@@ -51,8 +50,7 @@ import io.quorate.node.runtime.core.ReplicaThread;
 import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
-import io.quorate.node.snapshot.SnapshotServer;
-import io.quorate.node.snapshot.SnapshotSync;
+import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
@@ -65,6 +63,9 @@ import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sync.Retention;
+import io.quorate.protocol.sync.SyncConfig;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -72,11 +73,8 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.JournalLimits;
 import io.quorate.storage.RocksBlockStore;
-import io.quorate.storage.RocksLimits;
 import io.quorate.storage.Snapshots;
-import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -118,8 +116,7 @@ final class Wiring {
     final KeyCheck keyCheck;
     final DiskReserve diskReserve;
     final DiskMonitor diskMonitor;
-    /** The time that an idle chain takes for the blocks that pruning keeps. */
-    private final Duration keptWhenIdle;
+    private final SnapshotService snapshots;
 
     final ValidatorNames names;
     final VotingActivity votingActivity;
@@ -131,6 +128,8 @@ final class Wiring {
     final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     /** Completes when the replica has halted at the configured height. */
     final CompletableFuture<Height> halted = new CompletableFuture<>();
+    /** Completes when a snapshot is verified that the next start installs. */
+    final CompletableFuture<Height> restored = new CompletableFuture<>();
 
     final Inbox inbox = new Inbox();
     final UnverifiedMemory unverified;
@@ -150,7 +149,16 @@ final class Wiring {
         BasePath base = resources.add(BasePath.open(config.storage().basePath()));
         this.keys = keySource.get();
         SignatureScheme scheme = Chains.votes(genesis);
-        this.store = resources.add(openStore(config, base, scheme));
+        SnapshotService.Setup sync = new SnapshotService.Setup(
+                new SyncConfig(
+                        genesis,
+                        config.storage().history(),
+                        config.storage().trusted(),
+                        config.voting().haltHeight()),
+                scheme,
+                base,
+                keys.validator()::holds);
+        this.store = resources.add(new StoreOpener(config, sync).open(() -> network(config, scheme)));
         config.voting().haltHeight().ifPresent(this::checkAhead);
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
@@ -177,8 +185,7 @@ final class Wiring {
                 votes,
                 instruments.counted(SignatureSchemes.ed25519()),
                 new SeenTransactions(SeenTransactions.CAPACITY));
-        this.keptWhenIdle =
-                genesis.blockInterval().multipliedBy(config.storage().kept().orElse(0));
+
         this.diskReserve = DiskReserve.of(base.root(), store::stateBytes);
         this.diskMonitor = new DiskMonitor(store.pendingWrite()::current, store::damage);
         CertifiedSubjects certified = new CertifiedSubjects(published::position);
@@ -217,18 +224,20 @@ final class Wiring {
                 id -> BlockStore.ifReadable(() -> store.locate(id)).isPresent());
         this.finalityWaiters = new FinalityWaiters(store, events);
         this.maintenance = resources.add(new Maintenance(
-                store, new Snapshots(base, store, genesis.chain()), finalityWaiters::durable, config.storage()));
-        SnapshotServer snapshots = resources.add(new SnapshotServer(
                 store,
+                new Snapshots(base, store, genesis.chain()),
+                finalityWaiters::durable,
                 genesis,
-                config.storage().snapshotInterval(),
+                config.storage()));
+        PeerRateLimiter rateLimiter = new PeerRateLimiter(
                 network,
-                peer -> network.peer(peer).isPresent(),
-                peer -> network.stranger(peer).isEmpty(),
                 System::nanoTime,
-                ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
-        snapshots.start();
-        store.onCommit(snapshots::committed);
+                genesis.delta(),
+                () -> published.snapshot().finalizedRound(),
+                store.head().isPresent());
+        this.snapshots =
+                resources.add(new SnapshotService(sync, store, network, rateLimiter, this::onSyncStatus, this::fail));
+        snapshots.serve(store, config.storage().servedSnapshotInterval());
         this.keyCheck = new KeyCheck(
                 keys.validator(),
                 () -> new LedgerQueries(store.state())
@@ -241,12 +250,6 @@ final class Wiring {
                 votes,
                 keys.validator());
 
-        PeerRateLimiter rateLimiter = new PeerRateLimiter(
-                network,
-                System::nanoTime,
-                genesis.delta(),
-                () -> published.snapshot().finalizedRound(),
-                store.head().isPresent());
         TimerQueue timers = new TimerQueue(System::nanoTime);
         Observer observer = new Observers(
                 List.of(
@@ -301,6 +304,7 @@ final class Wiring {
                         instruments.metrics()),
                 config);
         replicaThread.start();
+        snapshots.start();
         var unused = events.scheduleWithFixedDelay(
                 this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         long diskInterval = DiskMonitor.INTERVAL.toMillis();
@@ -321,45 +325,15 @@ final class Wiring {
         return timers;
     }
 
-    /** Opens the store. With {@code --sync snapshot}, a snapshot first replaces one that has no block after genesis. */
-    private RocksBlockStore openStore(NodeConfig config, BasePath base, SignatureScheme scheme) {
-        if (config.storage().sync() == NodeConfig.Sync.SNAPSHOT) {
-            if (!StoreRestorer.isPossible(base)) {
-                RocksBlockStore present = openStore(base);
-                if (present.head()
-                        .filter(head -> head.block().height().isAfter(Height.ZERO))
-                        .isPresent()) {
-                    LOG.info("--sync snapshot has no effect, as {} has blocks already", base.database());
-                    return present;
-                }
-                present.close();
-            }
-            if (config.voting().haltHeight().isPresent()) {
-                throw OperatorException.failure("--sync snapshot may fetch a state above --halt-height: start without"
-                        + " --halt-height until the snapshot is here, or use --sync blocks");
-            }
-            fetchSnapshot(base, scheme, network(config, scheme));
-        }
-        return openStore(base);
-    }
-
-    private RocksBlockStore openStore(BasePath base) {
-        if (genesis.restart().isPresent() && StoreRestorer.isPossible(base)) {
-            throw OperatorException.failure(
-                    "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
-                            + " lacks: run quorate restart apply, or start with --sync snapshot once that chain has a block");
-        }
-        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
-    }
-
-    private void fetchSnapshot(BasePath base, SignatureScheme votes, PeerNetwork temporary) {
-        try {
-            SnapshotSync.run(genesis, votes, base, temporary);
-        } catch (IOException e) {
-            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw OperatorException.failure("stopped while fetching a snapshot; the next start goes on with it", e);
+    private void onSyncStatus(SyncStatus status) {
+        stallDetector.onSyncStatus(status);
+        if (status instanceof SyncStatus.Restored verified) {
+            restored.complete(verified.snapshot());
+        } else if (status instanceof SyncStatus.Forked fork) {
+            failure.complete(
+                    OperatorException.failure(
+                            "this node has block " + fork.found() + " at the height of --trusted " + fork.trusted()
+                                    + ": check the value; if it is right, the node has followed a fork, so keep its base path for quorate forensics"));
         }
     }
 
@@ -382,7 +356,7 @@ final class Wiring {
                             addresses(config.network().reserved()),
                             config.network().reservedOnly())
                     .withMdns(config.network().mdns())
-                    .withNames(config.identity().name(), PeerInfo.SERVES_SNAPSHOTS)
+                    .withNames(config.identity().name(), "quorate")
                     .withDirectory(config.storage().basePath().resolve("net"));
             return new PeerNetwork(
                     new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::shown),
@@ -476,13 +450,6 @@ final class Wiring {
         failure.complete(cause);
     }
 
-    /** Strangers can cause many blocks in a short outage. They must not get those pruned that the validator will need. */
-    private Duration keptForAbsentValidators(ReplicaSnapshot snapshot) {
-        boolean allThere = snapshot.self().isEmpty()
-                || notarizing.allKeepUp(snapshot.epoch().set());
-        return allThere || diskReserve.isReached() ? Duration.ZERO : keptWhenIdle;
-    }
-
     /** Runs about once a second. */
     private void check() {
         try {
@@ -496,7 +463,12 @@ final class Wiring {
                     stallDetector.progress());
             peerLog.summarize();
             diskReserve.check();
-            maintenance.startDue(keptForAbsentValidators(snapshot));
+            maintenance.startDue(new Retention.Demand(
+                    finalityWaiters.durable(),
+                    snapshots.oldest(),
+                    snapshot.self().isPresent()
+                            && !notarizing.allKeepUp(snapshot.epoch().set()),
+                    diskReserve.isReached()));
             instruments.report(network.traffic());
             instruments.report(keyCheck.signing(snapshot.signing()));
             instruments.report(snapshot.epoch().set(), votingActivity);

@@ -4,6 +4,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.ledger.RestartState;
 import io.quorate.ledger.state.StateTree;
 import io.quorate.ledger.state.TreePages;
@@ -11,6 +12,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
@@ -18,6 +20,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
+import io.quorate.storage.StagingDirectory;
 import io.quorate.storage.StateView;
 import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
@@ -119,11 +122,11 @@ public final class ChainRestart implements AutoCloseable {
                 throw OperatorException.failure("the new genesis has another state or other rules than follow from the"
                         + " old chain: do not use it, and make it yourself with quorate restart plan");
             }
-            Restoration.derive(restorer, NO_PROGRESS);
+            new LedgerSnapshots().derive(restorer, NO_PROGRESS);
             BlockStore.Commit first =
                     GenesisBlock.of(genesis, Ledger.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
-            restorer.finish(new StoreRestorer.Beginning(
-                    first, first.block(), first.next().orElseThrow(), List.of()));
+            restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
+            new StagingDirectory(base, genesis.chain()).install();
             Files.move(base.database(), target.database(), StandardCopyOption.ATOMIC_MOVE);
         }
         try (FileChannel names = FileChannel.open(target.root(), StandardOpenOption.READ)) {
@@ -141,9 +144,8 @@ public final class ChainRestart implements AutoCloseable {
     private Hash inherit(Genesis genesis, StoreRestorer restorer) {
         restorer.put(RestartState.begin(genesis), NO_PROGRESS);
         try (StateView view = oldStore.snapshot()) {
-            Restoration.forProven(
-                    from -> view.entries(from, StateRange.PROVEN.to(), Restoration.BATCH_BYTES),
-                    batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
+            LedgerSnapshots.forProven(
+                    view, batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
         }
         return StateTree.root(restorer.state());
     }

@@ -1,17 +1,23 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.node.snapshot.SnapshotContent.Offer;
-import io.quorate.node.snapshot.SnapshotContent.Part;
-import io.quorate.node.snapshot.SnapshotContent.Request;
+import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.ReceiptBuilder;
+import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
+import io.quorate.storage.StagingDirectory;
 import io.quorate.storage.StateView;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -64,12 +70,12 @@ public final class SnapshotFile {
                         new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sum))) {
             out.write(MARK);
             write(out, offer);
-            for (int level = 0; level < StateRange.levels(); level++) {
-                if (write(out, view, StateRange.level(level)) == 0) {
+            for (int level = 0; level < LedgerSnapshots.LEVELS; level++) {
+                if (write(out, view, LedgerSnapshots.level(level)) == 0) {
                     break;
                 }
             }
-            write(out, view, StateRange.PROVEN);
+            write(out, view, LedgerSnapshots.PROVEN);
             out.writeInt(0);
             out.writeLong(sum.getValue());
         }
@@ -81,7 +87,7 @@ public final class SnapshotFile {
         long count = 0;
         byte[] from = range.from();
         while (true) {
-            Part part = SnapshotServer.part(view, new Request(view.height(), from, range.to()));
+            Part part = Part.read(view, new Request(view.height(), from, range.to()), SnapshotContent.PART_BYTES);
             write(out, part);
             count += part.entries().size();
             if (part.last()) {
@@ -108,17 +114,19 @@ public final class SnapshotFile {
         CRC32C sum = new CRC32C();
         try (DataInputStream in = new DataInputStream(
                         new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), sum));
-                Restoration restoration = Restoration.open(genesis, votes, base)) {
+                Restoration restoration = SnapshotService.restoration(genesis, votes, base)) {
             boolean finished = false;
             try {
-                BlockHeader header = read(in, restoration);
+                Offer offer =
+                        read(in, restoration, new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty()));
                 // The proofs cover the state, but not all bytes around it.
                 if (sum.getValue() != in.readLong()) {
                     throw new IllegalArgumentException("the file is damaged");
                 }
-                restoration.finish();
+                restoration.seal(offer).ifPresent(SnapshotFile::refuse);
+                new StagingDirectory(base, genesis.chain()).install();
                 finished = true;
-                return header;
+                return offer.header();
             } finally {
                 if (!finished) {
                     restoration.discard();
@@ -127,26 +135,29 @@ public final class SnapshotFile {
         }
     }
 
-    private static BlockHeader read(DataInputStream in, Restoration restoration) throws IOException {
+    private static void refuse(String reason) {
+        throw new IllegalArgumentException(reason);
+    }
+
+    private static Offer read(DataInputStream in, Restoration restoration, ReceiptVerifier verifier)
+            throws IOException {
         if (!Arrays.equals(in.readNBytes(MARK.length), MARK)) {
             throw new IllegalArgumentException("this is no snapshot of this version");
         }
         Offer offer = next(in).filter(Offer.class::isInstance)
                 .map(Offer.class::cast)
                 .orElseThrow(() -> new IllegalArgumentException("the snapshot has no beginning"));
-        restoration.problem(offer).ifPresent(problem -> {
-            throw new IllegalArgumentException(problem);
-        });
-        restoration.choose(offer);
+        verifier.verify(offer.path()).ifPresent(refused -> refuse(refused.reason()));
+        restoration.choose(offer.header());
         for (Optional<SnapshotContent> content = next(in); content.isPresent(); content = next(in)) {
             if (content.get() instanceof Part part) {
-                restoration.add(part.entries());
+                restoration.add(part.entries()).ifPresent(invalid -> refuse(invalid.reason()));
             }
         }
         if (!restoration.isComplete()) {
             throw new IllegalArgumentException("entries of the state are missing");
         }
-        return offer.header();
+        return offer;
     }
 
     private static Optional<SnapshotContent> next(DataInputStream in) throws IOException {

@@ -3,9 +3,11 @@ package io.quorate.node.snapshot;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.ledger.state.StateAudit;
-import io.quorate.node.snapshot.SnapshotContent.Part;
-import io.quorate.node.snapshot.SnapshotContent.Request;
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.ingress.CheckedBlock;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;
@@ -13,6 +15,7 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.receipt.ReceiptVerifier;
@@ -196,15 +199,15 @@ public final class StoreCheck {
         long count = 0;
         long missing = StateAudit.MISSING_AT_START;
         try (StateView view = store.snapshot()) {
-            for (int level = 0; level < StateRange.levels(); level++) {
-                long[] found = check(view, head, StateRange.level(level), count);
+            for (int level = 0; level < LedgerSnapshots.LEVELS; level++) {
+                long[] found = check(view, head, LedgerSnapshots.level(level), count);
                 if (found[0] == 0) {
                     break;
                 }
                 count += found[0];
                 missing += found[1];
             }
-            long[] found = check(view, head, StateRange.PROVEN, count);
+            long[] found = check(view, head, LedgerSnapshots.PROVEN, count);
             count += found[0];
             missing += found[1];
         }
@@ -220,7 +223,7 @@ public final class StoreCheck {
         long missing = 0;
         byte[] from = range.from();
         while (true) {
-            Part part = SnapshotServer.part(view, new Request(view.height(), from, range.to()));
+            Part part = Part.read(view, new Request(view.height(), from, range.to()), SnapshotContent.PART_BYTES);
             for (StateEntry entry : part.entries()) {
                 try {
                     // The entry itself is hidden, so that it counts as new.

@@ -8,6 +8,7 @@ import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -175,13 +176,21 @@ class StallDetectorTest {
 
     /** A new node knows only the keys of genesis, so it may take all validators for strangers. */
     @Test
-    void aNodeAmongPrunedPeersIsAdvisedToStartFromASnapshot() {
+    void claimedHeightsAloneDoNotMakeANodeLeftBehind() {
         String reason = reasonAmong(0, peerAt(900, Optional.empty()));
 
-        assertThat(reason).contains("height 900", "pruned", "--sync snapshot").doesNotContain("not connected", "move");
-        assertThat(detector.progress()).isEqualTo(Progress.LEFT_BEHIND);
+        assertThat(reason).contains("height 900", "block 1 has not arrived").doesNotContain("pruned", "to do");
+        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
         assertThat(log.lines()).containsExactly(reason);
-        assertThat(reasonAmong(7, peerAt(900, Optional.of("bob")))).contains("move db", "--sync snapshot");
+    }
+
+    @Test
+    void snapshotSyncSaysThatANodeIsLeftBehindAndWhatToDo() {
+        detector.onSyncStatus(
+                new SyncStatus.Blocked(SyncStatus.Obstacle.TRUST_EXPIRED, new Height(900), new Height(850)));
+
+        assertThat(reasonAmong(7)).contains("left behind at height 7", "evidence window", "850", "--trusted");
+        assertThat(detector.progress()).isEqualTo(Progress.LEFT_BEHIND);
     }
 
     @Test

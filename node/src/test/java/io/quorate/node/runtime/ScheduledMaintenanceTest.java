@@ -1,7 +1,6 @@
 package io.quorate.node.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -12,7 +11,7 @@ import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
-import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -31,7 +30,6 @@ import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.Snapshots;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -56,16 +54,16 @@ class ScheduledMaintenanceTest {
     @Test
     void theNodeKeepsTheNewestBlocksAndMakesSnapshots() throws Exception {
         AtomicReference<Height> durable = new AtomicReference<>(Height.ZERO);
-        NodeConfig.Storage settings =
-                new NodeConfig.Storage(directory, false, Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS);
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.of(KEPT), BLOCKS - 10, NodeConfig.Sync.BLOCKS, false, Optional.empty());
         try (BasePath base = BasePath.open(directory);
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
-                Maintenance maintenance =
-                        new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable::get, settings)) {
+                Maintenance maintenance = new Maintenance(
+                        store, new Snapshots(base, store, genesis.chain()), durable::get, genesis, settings)) {
             fill(store);
             durable.set(new Height(KEPT + 900));
-            maintenance.startDue(Duration.ZERO);
+            maintenance.startDue(demand(durable.get(), false));
             // Tasks run in order, so this one ends after those that were started.
             assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
                     .as("too few surplus blocks")
@@ -73,12 +71,12 @@ class ScheduledMaintenanceTest {
             assertThat(directory.resolve("snapshots")).doesNotExist();
 
             durable.set(new Height(BLOCKS - 1));
-            maintenance.startDue(Duration.ofMillis(KEPT + 100));
+            maintenance.startDue(demand(durable.get(), true));
             assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
                     .as("an absent validator may need the blocks, which are a millisecond apart")
                     .isEqualTo(Height.ZERO);
 
-            maintenance.startDue(Duration.ofMillis(KEPT - 100));
+            maintenance.startDue(demand(durable.get(), false));
             assertThat(maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES).oldest())
                     .isEqualTo(new Height(BLOCKS - KEPT));
             assertThat(directory.resolve("snapshots/" + (BLOCKS - 1))).isDirectory();
@@ -87,29 +85,32 @@ class ScheduledMaintenanceTest {
 
     @Test
     void aFailedRemovalIsLoggedAndRepeatedLater() throws Exception {
-        Thread test = Thread.currentThread();
-        Supplier<Height> durable = () -> {
-            if (Thread.currentThread() != test) {
-                throw new StorageException("the disk is gone");
-            }
-            return new Height(BLOCKS);
-        };
-        NodeConfig.Storage settings =
-                new NodeConfig.Storage(directory, false, Optional.of(KEPT), 2 * BLOCKS, NodeConfig.Sync.BLOCKS);
+        Supplier<Height> durable = () -> new Height(BLOCKS - 1);
+        NodeConfig.Storage settings = new NodeConfig.Storage(
+                directory, false, Optional.of(1), 2 * BLOCKS, NodeConfig.Sync.BLOCKS, false, Optional.empty());
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store =
+                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE)) {
+            fill(store);
+        }
         try (LogCapture log = new LogCapture("quorate.storage");
                 BasePath base = BasePath.open(directory);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
-                Maintenance maintenance =
-                        new Maintenance(store, new Snapshots(base, store, genesis.chain()), durable, settings)) {
+                        RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
+                Maintenance maintenance = new Maintenance(
+                        store, new Snapshots(base, store, genesis.chain()), durable, genesis, settings)) {
+
             for (int call = 0; call <= Maintenance.PAUSE; call++) {
-                maintenance.startDue(Duration.ZERO);
+                maintenance.startDue(demand(durable.get(), false));
                 // Tasks run in order, so this one ends after the one that was started.
-                assertThatThrownBy(() -> maintenance.removeOld(KEPT).get(1, TimeUnit.MINUTES))
-                        .hasMessageContaining("the disk is gone");
+                maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES);
             }
             assertThat(log.lines()).as("at the first call and the last").hasSize(2);
         }
+    }
+
+    private static Retention.Demand demand(Height durable, boolean validatorLagging) {
+        return new Retention.Demand(durable, Optional.empty(), validatorLagging, false);
     }
 
     /** Commits empty blocks, each with a finalization. */

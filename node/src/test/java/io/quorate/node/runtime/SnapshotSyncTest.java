@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +148,46 @@ class SnapshotSyncTest {
                         blocks + " blocks behind; voted after " + Duration.ofNanos(System.nanoTime() - start));
             }
         }
+    }
+
+    /** Without Alice's vote no block becomes final in the end. */
+    @Tag("full")
+    @Test
+    void aValidatorThatIsLeftBehindFetchesASnapshotKeepsItsJournalAndVotesAgain() throws Exception {
+        try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, interval()))) {
+            passSnapshotAndHalt(bob);
+            Height left = bob.durable();
+            try (Node charlie = LocalNodes.start(nodes.config(DevelopmentKeys.CHARLIE, unguarded(bob)))) {
+                for (int i = 0; i < BLOCKS; i++) {
+                    awaitBlock(charlie, finalizeValue(bob, i));
+                }
+                assertThat(bob.removeOld(1).get(1, TimeUnit.MINUTES).oldest()).isGreaterThan(left.plus(5));
+                finalizeValue(bob, 0);
+            }
+            Map<String, String> pruning = unguarded(bob);
+            pruning.put("pruning", "1000");
+            NodeConfig config = nodes.config(DevelopmentKeys.ALICE, pruning);
+            Height snapshot;
+            try (Node alice = LocalNodes.start(config)) {
+                snapshot = alice.restored().get(2, TimeUnit.MINUTES);
+                assertThat(alice.blocks().block(new Height(1))).isPresent();
+                assertThat(alice.unhealthy().orElseThrow()).contains("left behind");
+            }
+            Object journal = Files.getAttribute(directory.resolve("alice/journal"), "fileKey");
+            try (Node alice = LocalNodes.start(config)) {
+                assertThat(alice.blocks().oldest()).isEqualTo(snapshot);
+                follows(alice, bob);
+            }
+            assertThat(Files.getAttribute(directory.resolve("alice/journal"), "fileKey"))
+                    .isEqualTo(journal);
+            assertThat(directory.resolve("alice/restoring")).doesNotExist();
+        }
+    }
+
+    private static Map<String, String> unguarded(Node bootnode) {
+        Map<String, String> settings = new HashMap<>(LocalNodes.bootnodes(bootnode));
+        settings.put("doppelganger-check", "false");
+        return settings;
     }
 
     private void passSnapshotAndHalt(Node bob) throws Exception {

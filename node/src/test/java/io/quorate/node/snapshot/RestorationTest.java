@@ -6,14 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.state.TreePages;
-import io.quorate.node.snapshot.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
+import io.quorate.storage.StagingDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,20 +45,20 @@ class RestorationTest {
         List<StateEntry> entries = sample.entries();
         int half = entries.size() / 2;
         try (BasePath base = BasePath.open(directory)) {
-            try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-                assertThat(restoration.problem(offer)).isEmpty();
-                restoration.choose(offer);
+            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+
+                restoration.choose(offer.header());
                 restoration.add(entries.subList(0, half));
             }
-            try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-                assertThat(restoration.current().orElseThrow().header()).isEqualTo(offer.header());
-                restoration.choose(offer);
+            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                assertThat(restoration.current().orElseThrow()).isEqualTo(offer.header());
+                restoration.choose(offer.header());
                 assertThat(restoration.last(new StateRange(new byte[] {0}, new byte[] {-1})))
                         .contains(entries.get(half - 1).key());
                 assertThat(restoration.isComplete()).isFalse();
                 restoration.add(entries.subList(half, entries.size()));
                 assertThat(restoration.isComplete()).isTrue();
-                restoration.finish();
+                install(restoration, base);
             }
             try (RocksBlockStore store =
                     RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
@@ -73,8 +76,8 @@ class RestorationTest {
         List<StateEntry> some = new ArrayList<>(entries);
         StateEntry missing = some.remove(some.size() - 5);
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            restoration.choose(offer);
+                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            restoration.choose(offer.header());
             restoration.add(some);
             assertThat(restoration.isComplete()).isFalse();
             restoration.add(some);
@@ -91,11 +94,9 @@ class RestorationTest {
         List<StateEntry> changed = new ArrayList<>(entries);
         changed.set(entries.size() - 1, new StateEntry(last.key(), new byte[] {1}));
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            restoration.choose(offer);
-            assertThatThrownBy(() -> restoration.add(changed))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("is not in the state");
+                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            restoration.choose(offer.header());
+            assertThat(restoration.add(changed).orElseThrow().reason()).contains("is not in the state");
             assertThat(restoration.last(new StateRange(new byte[] {0}, new byte[] {-1})))
                     .isEmpty();
         }
@@ -112,15 +113,15 @@ class RestorationTest {
         List<StateEntry> disguised = SnapshotSample.disguised(entries);
         assertThat(disguised).isNotEmpty();
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            restoration.choose(offer);
+                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            restoration.choose(offer.header());
             List<StateEntry> sent = new ArrayList<>(first ? disguised : entries);
             sent.addAll(first ? entries : disguised);
             sent.sort(Comparator.comparing(StateEntry::key)); // stable, so the one that was first remains first
             restoration.add(sent);
             restoration.add(disguised);
             assertThat(restoration.isComplete()).isTrue();
-            restoration.finish();
+            install(restoration, base);
             try (RocksBlockStore store =
                     RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
                 for (StateEntry entry : entries) {
@@ -137,28 +138,27 @@ class RestorationTest {
         List<StateEntry> moved = SnapshotSample.moved(sample.entries());
         StateEntry last = moved.get(moved.size() - 1);
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            restoration.choose(offer);
+                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            restoration.choose(offer.header());
             restoration.add(sample.entries().stream()
                     .filter(entry -> entry.key().compareTo(last.key()) < 0)
                     .toList());
-            assertThatThrownBy(() -> restoration.add(List.of(last)))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("is not in the state");
+            assertThat(restoration.add(List.of(last)).orElseThrow().reason()).contains("is not in the state");
         }
     }
 
     @Test
     void aRestorationThatWasInterruptedAtItsEndBeginsAgain() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
-            Path obstacle = directory.resolve("restoring/replaced");
-            try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-                restoration.choose(offer);
+            Path obstacle = directory.resolve("restoring/sealed/obstacle");
+            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                restoration.choose(offer.header());
                 restoration.add(sample.entries());
-                Files.createFile(obstacle);
-                assertThatThrownBy(restoration::finish).isInstanceOf(StorageException.class);
+                Files.createDirectories(obstacle);
+                assertThatThrownBy(() -> restoration.seal(offer)).isInstanceOf(StorageException.class);
             }
             Files.delete(obstacle);
+            Files.delete(directory.resolve("restoring/sealed"));
             restoresAll(base);
         }
     }
@@ -166,8 +166,8 @@ class RestorationTest {
     @Test
     void aDeletionThatWasInterruptedIsCompleted() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
-            try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-                restoration.choose(offer);
+            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                restoration.choose(offer.header());
             }
             Files.delete(directory.resolve("restoring/format"));
             restoresAll(base);
@@ -175,21 +175,40 @@ class RestorationTest {
     }
 
     private void restoresAll(BasePath base) {
-        try (Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            restoration.choose(offer);
+        try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            restoration.choose(offer.header());
             restoration.add(sample.entries());
             assertThat(restoration.isComplete()).isTrue();
-            restoration.finish();
+            install(restoration, base);
         }
         assertThat(directory.resolve("restoring")).doesNotExist();
     }
 
     @Test
-    void anOfferNeedsAQuorumOfTheValidatorsThatGenesisNames() {
-        Offer weak = new Offer(List.of(sample.finalized(offer.header(), 1)), offer.block(), offer.set());
+    void theOldStoreStaysUntilTheSealedOneIsInstalledAndACrashInBetweenLosesNothing() throws IOException {
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = Restoration.open(genesis, SCHEME, base)) {
-            assertThat(restoration.problem(weak).orElseThrow()).contains("no quorum");
+                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            Path old = Files.createFile(base.database().resolve("CURRENT"));
+            restoration.choose(offer.header());
+            restoration.add(sample.entries());
+            assertThat(new StagingDirectory(base, genesis.chain()).sealed()).isEmpty();
+            assertThat(restoration.seal(offer)).isEmpty();
+            assertThat(old).isEmptyFile();
+            Files.move(base.database(), directory.resolve("restoring/replaced")); // the first of two renames
         }
+        try (BasePath base = BasePath.open(directory)) {
+            StagingDirectory staging = new StagingDirectory(base, genesis.chain());
+            assertThat(staging.sealed()).contains(HEIGHT);
+            staging.install();
+            try (RocksBlockStore store =
+                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                assertThat(store.oldest()).isEqualTo(HEIGHT);
+            }
+        }
+    }
+
+    private void install(Restoration restoration, BasePath base) {
+        assertThat(restoration.seal(offer)).isEmpty();
+        new StagingDirectory(base, genesis.chain()).install();
     }
 }

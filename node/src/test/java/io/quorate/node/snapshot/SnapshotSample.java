@@ -12,10 +12,13 @@ import io.quorate.ledger.Ledger;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.node.config.Chains;
-import io.quorate.node.snapshot.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.memory.MemorySortedState;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
@@ -23,6 +26,7 @@ import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
@@ -53,14 +57,21 @@ final class SnapshotSample {
 
     private static final int VALUES = 200;
 
-    private final Genesis genesis = Chains.load("local");
+    private final Genesis genesis;
+    private final Commit first;
     private final TreeMap<StateKey, byte[]> state = new TreeMap<>();
     private final Hash stateRoot;
     private final Offer offer;
 
     SnapshotSample() {
+        this(Chains.load("local"));
+    }
+
+    SnapshotSample(Genesis genesis) {
+        this.genesis = genesis;
         Ledger ledger = Ledger.of(genesis, SCHEME, SCHEME);
-        store(GenesisBlock.of(genesis, ledger).changes());
+        first = GenesisBlock.of(genesis, ledger);
+        store(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
                 .map(number -> new Operation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
@@ -83,7 +94,7 @@ final class SnapshotSample {
 
     /** The offer of a certified block, after which the state is the same. */
     Offer offer(Height height) {
-        BlockHeader header = header(height);
+        BlockHeader header = header(height, genesis.time());
         return new Offer(List.of(finalized(header, 3)), Block.of(header, List.of()), genesis.validators());
     }
 
@@ -91,7 +102,15 @@ final class SnapshotSample {
         changes.entries().forEach((key, value) -> state.put(key, value.orElseThrow()));
     }
 
-    private BlockHeader header(Height height) {
+    Commit first() {
+        return first;
+    }
+
+    SortedState state() {
+        return new MemorySortedState(state);
+    }
+
+    BlockHeader header(Height height, BlockTime time) {
         Hash set = genesis.validators().hash();
         return new BlockHeader(
                 BlockHeader.VERSION,
@@ -100,7 +119,7 @@ final class SnapshotSample {
                 height,
                 new BlockId(set),
                 new ValidatorIndex(0),
-                genesis.time(),
+                time,
                 0,
                 0,
                 0,

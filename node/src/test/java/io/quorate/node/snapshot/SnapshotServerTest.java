@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.state.TreePages;
+import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.node.config.Chains;
-import io.quorate.node.snapshot.SnapshotContent.None;
-import io.quorate.node.snapshot.SnapshotContent.Offer;
-import io.quorate.node.snapshot.SnapshotContent.Part;
-import io.quorate.node.snapshot.SnapshotContent.Query;
-import io.quorate.node.snapshot.SnapshotContent.Request;
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.codec.SnapshotContent.None;
+import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Query;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.codec.SnapshotContent.Request;
+import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.sync.Retention;
+import io.quorate.protocol.sync.SnapshotPolicy;
+import io.quorate.protocol.sync.SnapshotServer;
+import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -34,32 +43,25 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
-import io.quorate.storage.BasePath;
-import io.quorate.storage.RocksBlockStore;
-import io.quorate.storage.RocksLimits;
-import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** network.md, Snapshots: which heights are served, and to whom. */
 class SnapshotServerTest {
     private static final PeerId PEER = new PeerId("peer");
+    private static final Query QUERY = new Query(Height.ZERO, new Epoch(1), Height.ZERO, Height.ZERO, true);
     private static final StateKey KEY = StateKey.of("height");
 
-    @TempDir
-    Path directory;
-
     private final Genesis genesis = Chains.load("local");
-    private final BlockingQueue<Object> sent = new LinkedBlockingQueue<>();
+    private final Deque<Object> sent = new ArrayDeque<>();
     private final Network network = new Network() {
         @Override
         public void send(PeerId peer, Message message) {
@@ -75,8 +77,9 @@ class SnapshotServerTest {
         }
     };
 
-    private BasePath base;
-    private RocksBlockStore store;
+    private final MemoryBlockStore store = new MemoryBlockStore();
+    private final SnapshotPolicy policy = new SnapshotPolicy(store, genesis, 10, Duration.ofMinutes(1));
+    private final Retention retention = new Retention(store, genesis, 5, 1);
     private SnapshotServer server;
     private BlockId parent = Subject.NO_BLOCK;
     private long height;
@@ -85,19 +88,15 @@ class SnapshotServerTest {
 
     @BeforeEach
     void open() {
-        base = BasePath.open(directory);
-        store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
         server = new SnapshotServer(
-                store, genesis, 10, network, peer -> true, peer -> true, () -> 0, () -> cpuNanos += cpuNanosAnAnswer);
-        store.onCommit(server::committed);
+                new SyncConfig(genesis, SyncConfig.History.KEEP, Optional.empty(), Optional.empty()),
+                store,
+                new LedgerSnapshots(),
+                network,
+                PEER::equals,
+                () -> cpuNanos += cpuNanosAnAnswer);
+        store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head, store.sortedState())));
         commit(0, true);
-    }
-
-    @AfterEach
-    void close() {
-        server.close();
-        store.close();
-        base.close();
     }
 
     /** Commits the next block, which stores its height in the state. */
@@ -145,21 +144,49 @@ class SnapshotServerTest {
         height++;
     }
 
-    private Object answer(SnapshotContent question) throws InterruptedException {
-        server.received(PEER, new SnapshotMessage(SnapshotContent.encode(question)));
-        return sent.poll(1, TimeUnit.MINUTES);
+    private Object answer(SnapshotContent question) {
+        send(PEER, question);
+        return sent.removeLast();
     }
 
-    private long newest() throws InterruptedException {
-        return ((Offer) answer(new Query(Height.ZERO))).header().height().number();
+    private void send(PeerId from, SnapshotContent question) {
+        server.step(Ingress.snapshot(from, new SnapshotMessage(SnapshotContent.encode(question))));
+    }
+
+    private long newest() {
+        return ((Reply) answer(QUERY))
+                .offer()
+                .map(offer -> offer.header().height().number())
+                .orElse(0L);
+    }
+
+    private void growTo(long last) {
+        while (height <= last) {
+            commit(10 * height, true);
+        }
+    }
+
+    private void pass(int seconds) {
+        for (int tick = 0; tick < 4 * seconds; tick++) {
+            server.step(new Input.Fired(new Timer.Tick()));
+        }
+    }
+
+    private long oldestAfterPruning(boolean diskLow) {
+        do {
+            retention
+                    .step(new Retention.Demand(store.height(), server.oldest(), false, diskLow))
+                    .ifPresent(store::prune);
+        } while (retention.hasMore());
+        return store.oldest().number();
     }
 
     @Test
-    void theFirstProvenBlockFromEachMultipleOnIsServedButOneAMinute() throws InterruptedException {
+    void theFirstProvenBlockFromEachMultipleOnIsServedButOneAMinute() {
         while (height < 10) {
             commit(height, true);
         }
-        assertThat(answer(new Query(Height.ZERO))).isEqualTo(new None(Height.ZERO));
+        assertThat(newest()).isZero();
         commit(70, false);
         commit(71, false);
         commit(72, true);
@@ -175,7 +202,7 @@ class SnapshotServerTest {
     }
 
     @Test
-    void aSnapshotStaysAsItWasWhileTheChainGoesOn() throws InterruptedException {
+    void aSnapshotStaysAsItWasWhileTheChainGoesOn() {
         while (height <= 15) {
             commit(100, true);
         }
@@ -190,26 +217,69 @@ class SnapshotServerTest {
     }
 
     @Test
-    void aRangeWithEntriesThatCannotBeProvenIsAFault() throws InterruptedException {
+    void aRangeWithEntriesThatCannotBeProvenIsAFault() {
         assertThat(answer(new Request(new Height(10), new byte[] {0}, new byte[] {-1})))
                 .isEqualTo(PeerFault.MALFORMED);
     }
 
     @Test
-    void aShortAnswerThatTookLongUsesUpTheQuota() throws InterruptedException {
+    void aShortAnswerThatTookLongUsesUpTheQuota() {
         cpuNanosAnAnswer = TimeUnit.MILLISECONDS.toNanos(100);
-        assertThat(answer(new Query(Height.ZERO))).isEqualTo(new None(Height.ZERO));
+        send(PEER, QUERY);
+        send(PEER, QUERY);
 
-        server.received(PEER, new SnapshotMessage(SnapshotContent.encode(new Query(Height.ZERO))));
-        server.received(new PeerId("other"), new SnapshotMessage(new byte[] {-1}));
-        assertThat(sent.poll(1, TimeUnit.MINUTES))
-                .as("the second query is dropped")
-                .isEqualTo(PeerFault.MALFORMED);
+        assertThat(sent).hasSize(1);
     }
 
     @Test
-    void partsThatNobodyAskedForAreAFault() throws InterruptedException {
-        server.received(PEER, new SnapshotMessage(new byte[100_000]));
-        assertThat(sent.poll(1, TimeUnit.MINUTES)).isEqualTo(PeerFault.UNREQUESTED);
+    void theBlocksAfterASnapshotStayUntilItsLeaseEnds() {
+        growTo(12);
+        assertThat(newest()).isEqualTo(10);
+        growTo(39);
+        pass(59);
+        assertThat(oldestAfterPruning(false)).isEqualTo(10);
+
+        pass(1);
+        assertThat(oldestAfterPruning(false)).as("the newest snapshot").isEqualTo(30);
+        assertThat(oldestAfterPruning(true)).as("on a full disk").isEqualTo(35);
+    }
+
+    @Test
+    void noPeerHoldsBlocksForMoreThanAnHour() {
+        growTo(12);
+        assertThat(newest()).isEqualTo(10);
+        growTo(29);
+        for (int seconds = 0; seconds < 3_600; seconds += 30) {
+            assertThat(answer(new Request(new Height(10), KEY.toBytes(), new byte[] {-1})))
+                    .isInstanceOf(Part.class);
+            pass(30);
+        }
+
+        assertThat(oldestAfterPruning(false)).isEqualTo(20);
+    }
+
+    @Test
+    void untrustedPeersCannotDisplaceTheSnapshotThatAValidatorFetches() {
+        growTo(12);
+        assertThat(newest()).isEqualTo(10);
+        for (int last = 20; last < 100; last += 10) {
+            growTo(last);
+            send(new PeerId("untrusted"), QUERY);
+        }
+
+        assertThat(server.oldest()).contains(new Height(10));
+        assertThat(answer(new Request(new Height(60), KEY.toBytes(), new byte[] {-1})))
+                .isInstanceOf(None.class);
+    }
+
+    @Test
+    void aRunningNodeIsOfferedASnapshotOnlyIfItsNextBlockIsPruned() {
+        growTo(19);
+        assertThat(oldestAfterPruning(false)).isEqualTo(10);
+
+        for (int head : List.of(8, 9)) {
+            Reply reply = (Reply) answer(new Query(new Height(head), new Epoch(1), Height.ZERO, Height.ZERO, false));
+            assertThat(reply.offer().isPresent()).isEqualTo(head == 8);
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.LocalNodes;
@@ -175,7 +176,7 @@ class StoreCheckTest {
     /** Another value for one of the proven entries. */
     private static StateChanges changed(RocksBlockStore store) {
         try (StateView view = store.snapshot()) {
-            StateEntry entry = view.entries(StateRange.PROVEN.from(), StateRange.PROVEN.to(), 1)
+            StateEntry entry = view.entries(LedgerSnapshots.PROVEN.from(), LedgerSnapshots.PROVEN.to(), 1)
                     .get(0);
             return new StateChanges(
                     new TreeMap<StateKey, Optional<byte[]>>(Map.of(entry.key(), Optional.of(new byte[] {7}))));

@@ -1,10 +1,12 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
@@ -148,6 +150,19 @@ public final class Ingress {
             return blockResponse.finalization().map(Certificate::subject);
         }
         return Optional.empty();
+    }
+
+    /**
+     * Decodes a message for snapshot sync, which also runs without a replica. Its proofs are verified there, since they
+     * depend on what was asked. The input is {@link Input.Received} or {@link Input.Rejected}.
+     */
+    public static Input snapshot(PeerId from, Message.SnapshotMessage message) {
+        try {
+            return new Input.Received(
+                    from, message, false, new Input.Content.Snapshot(SnapshotContent.decode(message.content())));
+        } catch (IllegalArgumentException e) {
+            return new Input.Rejected(from, PeerFault.MALFORMED, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Hands out the held messages in order of arrival. Call this when an epoch begins, and receive them again. */

@@ -1,6 +1,7 @@
 package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -83,5 +84,8 @@ public sealed interface Input {
 
         /** The evidence of a {@link Message.EvidenceMessage}. */
         record NewEvidence(Verified<Evidence> evidence) implements Content {}
+
+        /** The well-formed content of a {@link Message.SnapshotMessage}. */
+        record Snapshot(SnapshotContent content) implements Content {}
     }
 }

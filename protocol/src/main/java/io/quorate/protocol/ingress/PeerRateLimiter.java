@@ -1,5 +1,6 @@
 package io.quorate.protocol.ingress;
 
+import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * Limits what each peer may send (network.md, Defence): the rate of messages, the rate of repeated old messages, and
- * blocks to those that were requested. The limits never depend on how busy this node is. Wraps the network, to see
+ * blocks and snapshot data to those that were requested. The limits never depend on how busy this node is. Wraps the network, to see
  * which blocks this node requests.
  *
  * <p>The rate is a multiple of what an honest peer sends: a view takes a handful of messages for each validator whose
@@ -70,6 +71,7 @@ public final class PeerRateLimiter implements Network {
         private long repeated;
         private final RequestedBlocks requested = new RequestedBlocks();
         private long awaitedBlocks;
+        private int awaitedSnapshotReplies;
         /**
          * Requested blocks received shortly after a restart. Each may have answered a request made before the restart,
          * so that the real answer arrives later, unrequested.
@@ -129,7 +131,11 @@ public final class PeerRateLimiter implements Network {
                 yield false;
             }
             case UNREQUESTED -> {
-                network.penalize(from, PeerFault.UNREQUESTED, "a block that it was not asked for");
+                network.penalize(
+                        from,
+                        PeerFault.UNREQUESTED,
+                        (message instanceof Message.BlockResponse ? "a block" : "snapshot data")
+                                + " that it was not asked for");
                 yield false;
             }
         };
@@ -162,6 +168,12 @@ public final class PeerRateLimiter implements Network {
             allowance.maybeLate -= late ? 0 : 1;
             return Decision.DROPPED;
         }
+        if (message instanceof Message.SnapshotMessage snapshot && !SnapshotContent.expectsReply(snapshot.content())) {
+            if (allowance.awaitedSnapshotReplies == 0) {
+                return late ? Decision.DROPPED : Decision.UNREQUESTED;
+            }
+            allowance.awaitedSnapshotReplies--;
+        }
         if (allowance.duplicates.isRepeatedTooOften(message, finalized.get()) && !allowance.repeatRate.tryTake()) {
             allowance.repeated++;
             return allowance.repeated % REPEATS_STEP == 0 ? Decision.REPLAY : Decision.DROPPED;
@@ -182,6 +194,11 @@ public final class PeerRateLimiter implements Network {
         Allowance allowance = of(peer);
         allowance.awaitedBlocks = Math.min(MAX_AWAITED, allowance.awaitedBlocks + blocks);
         request.accept(allowance.requested);
+    }
+
+    private synchronized void expectSnapshotReply(PeerId peer) {
+        Allowance allowance = of(peer);
+        allowance.awaitedSnapshotReplies = Math.min(MAX_AWAITED, allowance.awaitedSnapshotReplies + 1);
     }
 
     private Allowance of(PeerId peer) {
@@ -208,6 +225,9 @@ public final class PeerRateLimiter implements Network {
             expect(peer, 1, requested -> requested.add(request));
         } else if (message instanceof Message.RangeRequest request) {
             expect(peer, request.count(), requested -> requested.add(request));
+        } else if (message instanceof Message.SnapshotMessage snapshot
+                && SnapshotContent.expectsReply(snapshot.content())) {
+            expectSnapshotReply(peer);
         }
         network.send(peer, message);
     }

@@ -3,11 +3,15 @@ package io.quorate.protocol.memory;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.SortedState;
+import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -50,6 +54,11 @@ public final class MemoryBlockStore implements BlockStore {
     private final Map<BlockId, Block> unfinal = new LinkedHashMap<>();
 
     private final List<Block> unsyncedUnfinal = new ArrayList<>();
+    /** Present if the store began with a snapshot. Then the first commit is of its block, and has its whole state. */
+    private Optional<Beginning> beginning = Optional.empty();
+    /** Pruned commits are only hidden, since they are also the log of the state. */
+    private Height oldest = Height.ZERO;
+
     private Consumer<Commit> listener = commit -> {};
 
     /** An empty store on a disk of its own. */
@@ -89,6 +98,18 @@ public final class MemoryBlockStore implements BlockStore {
 
     /** Replaces the content of the disk, as when an older copy of it is restored. */
     public void restore(List<Commit> copy) {
+        restore(Optional.empty(), copy);
+    }
+
+    /** The snapshot that the store began with, if any. It belongs to a {@link #copy}. */
+    public Optional<Beginning> beginning() {
+        return beginning;
+    }
+
+    /** Replaces the content of the disk by a store that may have begun with a snapshot. */
+    public void restore(Optional<Beginning> snapshot, List<Commit> copy) {
+        beginning = snapshot;
+        oldest = new Height(firstHeight());
         commits.clear();
         unfinal.clear();
         unsyncedUnfinal.clear();
@@ -97,8 +118,35 @@ public final class MemoryBlockStore implements BlockStore {
         epochs.clear();
         state.clear();
         locations.clear();
+        snapshot.stream()
+                .flatMap(first -> Stream.of(first.genesis().next().orElseThrow(), first.epoch()))
+                .forEach(start -> epochs.put(start.epoch(), start));
         copy.forEach(this::write);
         undo.clear();
+    }
+
+    private long firstHeight() {
+        return beginning.isPresent() ? beginning.get().head().height().number() : 0;
+    }
+
+    /** Removes the blocks below a synced height, except genesis and the last of each epoch. */
+    public void prune(Height below) {
+        disk.write(() -> oldest = below);
+    }
+
+    @Override
+    public Height oldest() {
+        return oldest;
+    }
+
+    @Override
+    public List<Step> origin() {
+        return beginning.map(Beginning::origin).orElse(List.of());
+    }
+
+    /** A copy of the state after the head. */
+    public SortedState sortedState() {
+        return new MemorySortedState(new TreeMap<>(state));
     }
 
     private void revert(Commit commit, Map<StateKey, Optional<byte[]>> before) {
@@ -128,7 +176,7 @@ public final class MemoryBlockStore implements BlockStore {
 
     /** The height of the head; 0 if the store is empty. */
     public Height height() {
-        return new Height(Math.max(0, commits.size() - 1));
+        return new Height(firstHeight() + Math.max(0, commits.size() - 1));
     }
 
     /** The last synced commit. */
@@ -140,7 +188,7 @@ public final class MemoryBlockStore implements BlockStore {
     /** Whether a block is committed and synced. */
     public boolean isDurable(BlockId id) {
         Height height = ids.get(id);
-        return height != null && height.number() < commits.size() - undo.size();
+        return height != null && height.number() - firstHeight() < commits.size() - undo.size();
     }
 
     /** The subjects of the certificates of a round that are stored and synced. */
@@ -153,12 +201,33 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     Optional<Commit> at(Height height) {
-        return height.number() < commits.size() ? Optional.of(commits.get((int) height.number())) : Optional.empty();
+        long index = height.number() - firstHeight();
+        return index >= 0 && index < commits.size() ? Optional.of(commits.get((int) index)) : Optional.empty();
+    }
+
+    private Optional<Commit> kept(Height height) {
+        return at(height)
+                .filter(commit -> !height.isBefore(oldest) || commit.next().isPresent())
+                .or(() -> beginning.filter(any -> height.equals(Height.ZERO)).map(Beginning::genesis));
+    }
+
+    /** Of the block that a snapshot's epoch began with, only header and finalization are stored. */
+    private Optional<Step> boundary(Height height) {
+        return beginning
+                .filter(first -> first.epoch().height().equals(height))
+                .flatMap(first -> first.origin().stream()
+                        .filter(step -> step.header().height().equals(height))
+                        .findFirst());
+    }
+
+    @Override
+    public Optional<BlockHeader> header(Height height) {
+        return block(height).map(Block::header).or(() -> boundary(height).map(Step::header));
     }
 
     @Override
     public Optional<Block> block(Height height) {
-        return at(height).map(Commit::block);
+        return kept(height).map(Commit::block);
     }
 
     @Override
@@ -168,17 +237,19 @@ public final class MemoryBlockStore implements BlockStore {
 
     @Override
     public Optional<List<Receipt>> receipts(Height height) {
-        return at(height).map(Commit::receipts);
+        return kept(height).map(Commit::receipts);
     }
 
     @Override
     public List<Application.Event> events(Height height) {
-        return at(height).map(Commit::events).orElse(List.of());
+        return kept(height).map(Commit::events).orElse(List.of());
     }
 
     @Override
     public Optional<Certificate> finalization(Height height) {
-        return at(height).flatMap(Commit::finalization);
+        return kept(height)
+                .flatMap(Commit::finalization)
+                .or(() -> boundary(height).map(Step::certificate));
     }
 
     @Override
@@ -193,7 +264,8 @@ public final class MemoryBlockStore implements BlockStore {
 
     @Override
     public Optional<Location> locate(TransactionId id) {
-        return Optional.ofNullable(locations.get(id));
+        return Optional.ofNullable(locations.get(id))
+                .filter(location -> kept(location.height()).isPresent());
     }
 
     @Override
@@ -232,7 +304,7 @@ public final class MemoryBlockStore implements BlockStore {
 
     private void write(Commit commit) {
         Block block = commit.block();
-        if (block.height().number() != commits.size()
+        if (block.height().number() != firstHeight() + commits.size()
                 || (!commits.isEmpty()
                         && !block.header()
                                 .parent()

@@ -49,6 +49,21 @@ public final class StateKey implements Comparable<StateKey> {
         return Arrays.copyOf(bytes, bytes.length);
     }
 
+    /** The bytes of the first possible key after this one; for the last possible key, its own. */
+    public byte[] successor() {
+        if (bytes.length < MAX_BYTES) {
+            return Arrays.copyOf(bytes, bytes.length + 1);
+        }
+        for (int length = bytes.length; length > 0; length--) {
+            if (bytes[length - 1] != -1) {
+                byte[] next = Arrays.copyOf(bytes, length);
+                next[length - 1]++;
+                return next;
+            }
+        }
+        return toBytes();
+    }
+
     @Override
     public int compareTo(StateKey other) {
         return Arrays.compareUnsigned(bytes, other.bytes);

@@ -128,6 +128,26 @@ public final class ReceiptBuilder {
                 .filter(steps -> StoredForms.encode(steps.toArray(Step[]::new)).length <= ChainReceipt.MAX_BYTES);
     }
 
+    /**
+     * The certified headers that lead from the validators of an epoch to a later block with its own finalization: see {@link
+     * ReceiptVerifier#links}. None if that block's own is enough, if they are too long, or if the store lacks epochs between.
+     */
+    public List<Step> link(Epoch from, BlockHeader block) {
+        if (!from.isBefore(block.epoch())
+                || store.origin().stream()
+                        .anyMatch(step -> from.isBefore(step.header().epoch()))) {
+            return List.of();
+        }
+        return store.epoch(from)
+                .flatMap(start -> extend(
+                        new ArrayList<>(),
+                        new Trust(start.height(), from, start.set(), start.set().hash()),
+                        block))
+                .filter(steps -> steps.size() > 1
+                        && StoredForms.encode(steps.toArray(Step[]::new)).length <= ChainReceipt.MAX_BYTES)
+                .orElse(List.of());
+    }
+
     private Optional<List<Step>> wholePath(BlockHeader block, EpochStart epoch) {
         if (epoch.height().equals(Height.ZERO)) {
             return Optional.of(List.of(step(block)));
@@ -178,6 +198,11 @@ public final class ReceiptBuilder {
             Step last = origin.get(origin.size() - 1);
             trust = Trust.of(last.header(), last.set());
         }
+        return extend(steps, trust, target);
+    }
+
+    private Optional<List<Step>> extend(List<Step> steps, Trust start, BlockHeader target) {
+        Trust trust = start;
         while (steps.size() < ChainReceipt.MAX_STEPS) {
             Step step = stride(trust, target);
             steps.add(step);

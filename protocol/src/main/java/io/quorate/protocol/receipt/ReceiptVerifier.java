@@ -12,7 +12,9 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
@@ -107,6 +109,39 @@ public final class ReceiptVerifier {
             return Optional.empty();
         } catch (Refusal refusal) {
             return Optional.of(new Outcome.Refused(refusal.check, refusal.reason));
+        }
+    }
+
+    /**
+     * Whether the last header of a path also follows from a block that is trusted besides genesis.
+     *
+     * @param height the height of the trusted block
+     * @param set the validator set that it names for the next block
+     * @param link certified headers from there to the path's last one; may be empty
+     * @param path verified from genesis
+     */
+    public boolean links(Height height, ValidatorSet set, List<Step> link, List<Step> path) {
+        Step target = path.get(path.size() - 1);
+        Trust trust = new Trust(height, Epoch.ZERO, set, set.hash());
+        for (Step step : path) {
+            // An earlier step would hand the trust back to validators that may have left since.
+            if ((step.equals(target) || step.header().height().isAfter(height))
+                    && trust.counted(step.set(), step.certificate().signers()).isQuorumOf(set.total())) {
+                return true;
+            }
+        }
+        if (link.isEmpty() || !link.get(link.size() - 1).header().equals(target.header())) {
+            return false;
+        }
+        try {
+            checkChain(link.stream().map(Step::header).toList());
+            for (Step step : link) {
+                checkStep(step, trust);
+                trust = Trust.of(step.header(), step.set());
+            }
+            return true;
+        } catch (Refusal refusal) {
+            return false;
         }
     }
 

@@ -89,8 +89,8 @@ public sealed interface Message {
     record HistoryResponse(HistoryAnswer answer, Signature signature) implements Message {}
 
     /**
-     * A request for a part of a snapshot, or the answer. The replica does not read it: nodes exchange snapshots before
-     * their replica starts.
+     * A request for a part of a snapshot, or the answer. It goes to the machines of {@code protocol.sync}, not to
+     * the replica.
      */
     @SuppressWarnings("ArrayRecordComponent") // compared by their bytes
     record SnapshotMessage(byte[] content) implements Message {

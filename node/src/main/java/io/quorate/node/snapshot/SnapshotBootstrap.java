@@ -1,0 +1,112 @@
+package io.quorate.node.snapshot;
+
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.observe.LeftBehindText;
+import io.quorate.node.p2p.FailedConnection;
+import io.quorate.node.p2p.PeerInfo;
+import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Message.SnapshotMessage;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs snapshot sync for a node without blocks, before it has a store and a replica: on a restarted chain, neither can exist
+ * without a snapshot.
+ */
+public final class SnapshotBootstrap {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.sync");
+
+    private SnapshotBootstrap() {}
+
+    /**
+     * Returns when a snapshot is sealed in the staging directory, or none can be had.
+     *
+     * @param network not started yet; closed at the end
+     * @throws OperatorException if the node cannot listen or write, or the thread is interrupted
+     */
+    public static void run(SnapshotService.Setup setup, PeerNetwork network) {
+        Genesis genesis = setup.config().genesis();
+        PeerRateLimiter limiter =
+                new PeerRateLimiter(network, System::nanoTime, genesis.delta(), () -> Round.GENESIS, true);
+        CompletableFuture<SyncStatus> outcome = new CompletableFuture<>();
+        Consumer<SyncStatus> onStatus = status -> {
+            if (!status.isBusy()) {
+                outcome.complete(status);
+            }
+        };
+        LOG.info(
+                "looking for a snapshot that follows from {}",
+                setup.config()
+                        .trusted()
+                        .map(pin -> "the trusted block " + pin)
+                        .orElse("genesis; without --trusted, the keys of every past quorum are trusted"));
+        try (network;
+                SnapshotService service = new SnapshotService(
+                        setup, new MemoryBlockStore(), network, limiter, onStatus, outcome::completeExceptionally)) {
+            network.start(new Listener(limiter, service));
+            service.start();
+            SyncStatus last = outcome.get();
+            if (last instanceof SyncStatus.Blocked blocked) {
+                throw OperatorException.failure(
+                        LeftBehindText.obstacle(blocked) + ": " + LeftBehindText.advice(blocked));
+            }
+            if (last instanceof SyncStatus.Following) {
+                LOG.warn(
+                        "no peer serves a whole snapshot{}",
+                        genesis.restart().isEmpty() ? ": fetching all blocks instead" : "");
+            }
+        } catch (IOException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        } catch (ExecutionException e) {
+            throw OperatorException.failure(
+                    "snapshot sync failed: "
+                            + Objects.requireNonNull(e.getCause()).getMessage(),
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw OperatorException.failure("stopped while fetching a snapshot; the next start resumes it", e);
+        }
+    }
+
+    /** Ignores all that is meant for a replica. */
+    private record Listener(PeerRateLimiter limiter, SnapshotService service) implements PeerNetwork.Listener {
+        @Override
+        public void connected(PeerId peer, PeerInfo info) {}
+
+        @Override
+        public void disconnected(PeerId peer, PeerInfo info) {
+            limiter.forget(peer);
+        }
+
+        @Override
+        public void received(PeerId peer, Message message, int bytes) {
+            if (message instanceof SnapshotMessage snapshot && limiter.take(peer, message)) {
+                service.received(peer, snapshot);
+            }
+        }
+
+        @Override
+        public void refused(FailedConnection connection) {
+            LOG.debug("no connection with {}: {}", connection.address(), connection.reason());
+        }
+
+        @Override
+        public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
+            LOG.warn("banned {}: {}", peer.shortText(), reason);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.quorate.node.snapshot;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.protocol.ingress.Ingress;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.sync.Restoration;
+import io.quorate.protocol.sync.SnapshotPolicy;
+import io.quorate.protocol.sync.SnapshotServer;
+import io.quorate.protocol.sync.SnapshotSync;
+import io.quorate.protocol.sync.SyncConfig;
+import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message.SnapshotMessage;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.RocksBlockStore;
+import io.quorate.storage.StagingDirectory;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs {@link SnapshotSync} and {@link SnapshotServer} on one thread, apart from the replica's, so that neither delays a
+ * vote. Messages beyond the queue's budget are dropped, and requested again. Thread-safe.
+ */
+public final class SnapshotService implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.sync");
+    private static final Duration SNAPSHOT_SPACING = Duration.ofMinutes(1);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
+    /** A message is charged at least this much, which bounds the length of the queue. */
+    private static final int MIN_MESSAGE_BYTES = 64 * 1024;
+
+    private final SyncConfig config;
+    private final PeerNetwork network;
+    private final SnapshotSync sync;
+    private final SnapshotServer server;
+    private final ByteBudget ofTrusted = new ByteBudget(2L * SnapshotMessage.MAX_BYTES);
+    private final ByteBudget ofUntrusted = new ByteBudget(2L * SnapshotMessage.MAX_BYTES);
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1,
+            task -> {
+                Thread worker = new Thread(task, "snapshots");
+                worker.setDaemon(true);
+                return worker;
+            },
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    private final Consumer<SyncStatus> onStatus;
+    private final Consumer<Throwable> onFatal;
+    private Map<PeerId, Optional<PublicKey>> peers = Map.of();
+    private volatile Optional<Height> oldest = Optional.empty();
+    private volatile boolean stopped;
+
+    /**
+     * What snapshot sync needs of a node besides its store and network.
+     *
+     * @param own whether a validator key is this node's
+     */
+    public record Setup(SyncConfig config, SignatureScheme votes, BasePath base, Predicate<PublicKey> own) {}
+
+    /**
+     * Creates the service. It must be closed before the store.
+     *
+     * @param outbound sends through {@code network}, and admits the replies
+     * @param onStatus told of each new status, on the service's thread
+     * @param onFatal told why the service has stopped; the node must stop too
+     */
+    public SnapshotService(
+            Setup setup,
+            BlockStore store,
+            PeerNetwork network,
+            PeerRateLimiter outbound,
+            Consumer<SyncStatus> onStatus,
+            Consumer<Throwable> onFatal) {
+        this.config = setup.config();
+        this.network = network;
+        this.onStatus = onStatus;
+        this.onFatal = onFatal;
+        this.sync = new SnapshotSync(
+                config,
+                setup.votes(),
+                store,
+                restoration(config.genesis(), setup.votes(), setup.base()),
+                outbound,
+                network::isNamed,
+                setup.own());
+        this.server = new SnapshotServer(
+                config,
+                store,
+                new LedgerSnapshots(),
+                outbound,
+                this::isTrusted,
+                ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    }
+
+    /** Restores the ledger's state in the staging directory of a base path. */
+    static Restoration restoration(Genesis genesis, SignatureScheme votes, BasePath base) {
+        return new Restoration(
+                () -> GenesisBlock.of(genesis, Ledger.of(genesis, votes, SignatureSchemes.ed25519())),
+                new LedgerSnapshots(),
+                new StagingDirectory(base, genesis.chain()));
+    }
+
+    private boolean isTrusted(PeerId peer) {
+        return network.stranger(peer).isEmpty();
+    }
+
+    /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the first commit. */
+    public void serve(RocksBlockStore store, int interval) {
+        SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, SNAPSHOT_SPACING);
+        Runnable take = () -> policy.take()
+                .ifPresent(head ->
+                        store.snapshotOnDisk(view -> thread.execute(() -> serving(() -> server.add(head, view)))));
+        take.run();
+        store.onCommit(commit -> take.run());
+    }
+
+    /** Starts the ticks. Call this when the network has started. */
+    public void start() {
+        var unused = thread.scheduleWithFixedDelay(this::tick, 0, config.tick().toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** See {@link SnapshotServer#oldest}. */
+    public Optional<Height> oldest() {
+        return oldest;
+    }
+
+    /** Queues a message that the rate limiter has admitted. Never blocks. */
+    public void received(PeerId peer, SnapshotMessage message) {
+        ByteBudget budget = isTrusted(peer) || network.isNamed(peer) ? ofTrusted : ofUntrusted;
+        int bytes = Math.max(MIN_MESSAGE_BYTES, message.content().length);
+        if (budget.take(bytes)) {
+            thread.execute(() -> {
+                budget.give(bytes);
+                step(Ingress.snapshot(peer, message));
+            });
+        }
+    }
+
+    /** Connections are polled, so that their changes need no queue while a step takes long. */
+    private void tick() {
+        Map<PeerId, Optional<PublicKey>> connected = new TreeMap<>();
+        network.peers().forEach(peer -> connected.put(peer.id(), peer.validator()));
+        peers.keySet().stream()
+                .filter(peer -> !connected.containsKey(peer))
+                .forEach(peer -> step(new Input.Disconnected(peer)));
+        connected.forEach((peer, key) -> {
+            if (!key.equals(peers.get(peer))) {
+                step(new Input.Connected(peer, key));
+            }
+        });
+        peers = connected;
+        step(new Input.Fired(new Timer.Tick()));
+    }
+
+    private void step(Input input) {
+        if (stopped) {
+            return;
+        }
+        try {
+            serving(() -> server.step(input));
+            SyncStatus before = sync.status();
+            sync.step(new BlockTime(System.currentTimeMillis()), input);
+            if (!sync.status().equals(before)) {
+                log(sync.status());
+                onStatus.accept(sync.status());
+            }
+        } catch (RuntimeException | Error e) {
+            if (!stopped) {
+                stopped = true;
+                onFatal.accept(e);
+            }
+        }
+    }
+
+    /** The server only reads. Damaged data fails one request, and must not let a peer stop the node. */
+    private void serving(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            LOG.debug("no snapshot was served: {}", e.getMessage(), e);
+        }
+        oldest = server.oldest();
+    }
+
+    private static void log(SyncStatus status) {
+        if (status instanceof SyncStatus.Downloading download) {
+            LOG.info(
+                    "fetching the state of block {} from {} {}",
+                    download.snapshot(),
+                    download.peers(),
+                    download.peers() == 1 ? "peer" : "peers");
+        } else if (status instanceof SyncStatus.Restored restored) {
+            LOG.info("the state of block {} is complete and matches its root", restored.snapshot());
+        }
+    }
+
+    /** Stops after the current step. Snapshots that are still open are closed with the store. */
+    @Override
+    public void close() {
+        stopped = true;
+        thread.execute(sync::close);
+        thread.shutdown();
+        try {
+            if (!thread.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.debug("stopping during a step of snapshot sync; the next start repeats it");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.quorate.node.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.snapshot.ScriptedSync.Server;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.sync.SyncConfig;
+import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.sync.SyncStatus.Obstacle;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ValidatorSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** network.md, Left behind: when a running node replaces its blocks by a snapshot, and when it asks its operator. */
+class LeftBehindTest {
+    private static final Height HEIGHT = SnapshotSample.HEIGHT;
+    private static final SyncStatus RESTORED = new SyncStatus.Restored(HEIGHT);
+    private static final SyncStatus FOLLOWING = new SyncStatus.Following();
+    private static final Reply HAS_ALL_BLOCKS =
+            new Reply(Height.ZERO, HEIGHT, Optional.empty(), Optional.empty(), List.of());
+
+    private final ScriptedSync node = new ScriptedSync();
+    private final ValidatorSet founders = node.sample.genesis().validators();
+    private final List<Server> peers = List.of(node.validator(1), node.validator(2), node.validator(3));
+
+    @BeforeEach
+    void fallBehind() {
+        node.isAt(7, Duration.ZERO, founders);
+    }
+
+    private static SyncStatus blocked(Obstacle obstacle) {
+        return new SyncStatus.Blocked(obstacle, HEIGHT, HEIGHT);
+    }
+
+    /** The snapshot is signed by founders 0 to 2. */
+    private ValidatorSet founders(int from, int to) {
+        return ValidatorSet.of(founders.validators().subList(from, to));
+    }
+
+    @Test
+    void aPruningNodeFetchesASnapshotAndKeepsItsStoreUntilItsNextStart() {
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+        assertThat(node.store.height()).isEqualTo(new Height(7));
+    }
+
+    /** As when the node's own disk is blocked. */
+    @Test
+    void oneValidatorThatClaimsToHavePrunedDoesNotMakeAStalledNodeLeftBehind() {
+        peers.get(0).configured = true;
+        peers.get(1).reply = HAS_ALL_BLOCKS;
+        peers.get(2).delayTicks = 10_000;
+        node.validator(1);
+        node.untrusted();
+
+        assertThat(node.run(120)).isEqualTo(FOLLOWING);
+    }
+
+    @Test
+    void claimsWithoutACertifiedBlockProveNothing() {
+        peers.forEach(peer -> peer.reply = new Reply(HEIGHT, HEIGHT, Optional.empty(), Optional.empty(), List.of()));
+
+        assertThat(node.run(60)).isEqualTo(FOLLOWING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theOnlyPeerWithOldBlocksMustServeThemFasterThanTheChainGrows(boolean faster) {
+        peers.get(0).reply = HAS_ALL_BLOCKS;
+        node.eachTick = () -> {
+            long next = node.store.height().number() + 1;
+            node.isAt(next, SyncConfig.TICK.multipliedBy(faster ? 2 * next : next), founders);
+        };
+
+        assertThat(node.run(30)).isEqualTo(faster ? FOLLOWING : RESTORED);
+    }
+
+    @Test
+    void aDownloadEndsWhenBlocksOvertakeIt() {
+        peers.get(0).parts = request -> {
+            node.isAt(HEIGHT.number(), Duration.ZERO, founders);
+            return node.part(request);
+        };
+
+        assertThat(node.run(11)).isEqualTo(FOLLOWING);
+        assertThat(node.staging.exists()).isFalse();
+    }
+
+    @Test
+    void anArchiveNodeKeepsItsHistory() {
+        node.history = SyncConfig.History.KEEP;
+
+        assertThat(node.run(60)).isEqualTo(blocked(Obstacle.ARCHIVE));
+        assertThat(node.staging.exists()).isFalse();
+    }
+
+    @Test
+    void anArchiveNodeThatIsStillJoiningTakesANewerSnapshot() {
+        node.history = SyncConfig.History.KEEP_ONCE_SYNCED;
+
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+    }
+
+    @Test
+    void noSnapshotAboveTheHaltHeightIsUsed() {
+        node.haltHeight = Optional.of(new Height(100));
+
+        assertThat(node.run(11)).isEqualTo(blocked(Obstacle.HALT_HEIGHT));
+    }
+
+    @Test
+    void aHistoryThatFormerValidatorsProveFromGenesisIsRefused() {
+        node.isAt(7, Duration.ZERO, founders(2, 4));
+
+        assertThat(node.run(11)).isEqualTo(blocked(Obstacle.NO_PROOF_FROM_HEAD));
+    }
+
+    @Test
+    void aChangedSetIsFollowedWithinTheEvidenceWindow() {
+        node.isAt(7, Duration.ZERO, founders(0, 3));
+
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+    }
+
+    @Test
+    void anUnchangedSetIsFollowedBeyondTheEvidenceWindow() {
+        node.now = node.now.plus(Evidence.WINDOW);
+
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+    }
+
+    @Test
+    void aChangedSetBeyondTheEvidenceWindowNeedsTheRightTrustedBlock() {
+        node.isAt(7, Duration.ZERO, founders(0, 3));
+        node.now = node.now.plus(Evidence.WINDOW);
+        assertThat(node.run(11)).isEqualTo(blocked(Obstacle.TRUST_EXPIRED));
+
+        BlockHeader recent = node.sample.offer(new Height(900)).header();
+        showAsTrusted(recent, founders);
+        node.trusted = Optional.of(new Pin(recent.height(), recent.parent()));
+        assertThat(node.run(11)).as("another block").isEqualTo(blocked(Obstacle.NO_PROOF_FROM_TRUSTED));
+
+        node.trusted = Optional.of(new Pin(recent.height(), recent.id()));
+        showAsTrusted(recent, founders(0, 1));
+        assertThat(node.run(11)).as("other validators").isEqualTo(blocked(Obstacle.NO_PROOF_FROM_TRUSTED));
+
+        showAsTrusted(recent, founders);
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+    }
+
+    private void showAsTrusted(BlockHeader header, ValidatorSet set) {
+        peers.forEach(peer -> peer.reply =
+                new Reply(HEIGHT, HEIGHT, peer.reply.offer(), Optional.of(new TrustedHeader(header, set)), List.of()));
+    }
+
+    @Test
+    void aNodeWithAnotherBlockAtTheTrustedHeightMustStop() {
+        node.trusted =
+                Optional.of(new Pin(new Height(7), node.sample.offer().block().id()));
+
+        assertThat(node.run(1)).isInstanceOf(SyncStatus.Forked.class);
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.protocol.port;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.types.BlockHeader;
+import java.util.List;
+
+/**
+ * How an application's state is transferred and verified: first its Merkle tree, level by level from the root, then the
+ * entries that the tree proves. The receiver derives all other entries. Stateless and thread-safe.
+ */
+public interface SnapshotLayout {
+    /** The keys of one level of the tree, in ranges that can be fetched in parallel; none below the deepest level. */
+    List<StateRange> treeLevel(int level);
+
+    /** The keys of the proven entries, in ranges that can be fetched in parallel. */
+    List<StateRange> provenEntries();
+
+    /** Whether a receiver could verify all entries of a range. */
+    boolean isProvable(StateRange range);
+
+    /** Verifies entries against a state root, given the entries that were accepted before. */
+    Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries);
+
+    /** Whether the current epoch of a complete state began with this certified block. */
+    boolean beginsEpoch(ReadableState state, BlockHeader header);
+
+    /** Writes the entries that the root does not cover, each batch with {@code progress}. May be repeated. */
+    void derive(StagingStore complete, byte[] progress);
+
+    /** The result of {@link #audit}. */
+    sealed interface Audit {
+        /**
+         * All entries are in the state.
+         *
+         * @param missing the change in the number of entries that are known to be missing: at first one, the tree's root
+         */
+        record Valid(StateChanges changes, long missing) implements Audit {}
+
+        /**
+         * An entry was not accepted.
+         *
+         * @param treeIncomplete whether it could not be checked, because a part of the tree above it is missing
+         */
+        record Invalid(String reason, boolean treeIncomplete) implements Audit {}
+    }
+}

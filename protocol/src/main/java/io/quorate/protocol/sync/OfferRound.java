@@ -1,0 +1,227 @@
+package io.quorate.protocol.sync;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Query;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** One round of asking all peers which blocks and which snapshot they have. Only a peer's first reply is verified. */
+final class OfferRound {
+    private static final int RETRY_TICKS = 4;
+    /** The wait for further replies after the first one: 3 s. */
+    private static final int SETTLE_TICKS = 12;
+    /** Untrusted peers can keep a known one busy for some seconds, and would then choose the snapshot: 15 s. */
+    private static final int KNOWN_PEER_TIMEOUT_TICKS = 60;
+    /** The wait for any reply: 30 s. */
+    private static final int TIMEOUT_TICKS = 120;
+    /** An offer holds a block. Beyond this number, the least preferred is dropped. */
+    private static final int MAX_CANDIDATES = 8;
+
+    private final SyncPeers peers;
+    private final ReceiptVerifier verifier;
+    private final TrustAnchor anchor;
+    private final Query query;
+    private final Map<PeerId, Blocks> replies = new TreeMap<>();
+    private final List<Candidate> candidates = new ArrayList<>();
+    private boolean expired;
+    private int ticks;
+    private int firstReplyTick;
+
+    /** The blocks that a peer claims to have. */
+    private record Blocks(Height oldest, Height head) {
+        boolean contain(Height height) {
+            return !oldest.isAfter(height) && !height.isAfter(head);
+        }
+    }
+
+    /**
+     * A snapshot that is proven from genesis.
+     *
+     * @param author who sent this copy of the offer
+     * @param servers all peers that offer a snapshot of the same block
+     * @param anchored whether it is also proven from the trust anchor
+     */
+    record Candidate(Offer offer, PeerId author, List<PeerId> servers, boolean anchored) {
+        Height height() {
+            return offer.header().height();
+        }
+    }
+
+    /**
+     * @param staged the snapshot of which a part is here, or 0
+     * @param bootstrap whether peers are to offer a snapshot even if they have the next block
+     */
+    OfferRound(SyncPeers peers, ReceiptVerifier verifier, TrustAnchor anchor, Height staged, boolean bootstrap) {
+        this.peers = peers;
+        this.verifier = verifier;
+        this.anchor = anchor;
+        this.query = new Query(
+                anchor.height(), anchor.epoch(), anchor.pin().map(Pin::height).orElse(Height.ZERO), staged, bootstrap);
+    }
+
+    void onTick() {
+        replies.keySet().removeIf(peer -> !peers.has(peer));
+        if (ticks++ % RETRY_TICKS == 0) {
+            pending().forEach(peer -> peers.send(peer, query));
+        }
+    }
+
+    private List<PeerId> pending() {
+        return peers.all().stream().filter(peer -> !replies.containsKey(peer)).toList();
+    }
+
+    void onReply(PeerId from, Reply reply, BlockTime now) {
+        if (replies.containsKey(from)) {
+            return;
+        }
+        firstReplyTick = replies.isEmpty() ? ticks : firstReplyTick;
+        replies.put(from, new Blocks(reply.oldest(), reply.head()));
+        reply.offer()
+                .filter(offer -> offer.header().height().isAfter(anchor.height()))
+                .ifPresent(offer -> verifier.verify(offer.path())
+                        .ifPresentOrElse(
+                                refused -> peers.reject(from, PeerFault.INVALID_CERTIFICATE, refused.reason()),
+                                () -> add(from, reply, offer, now)));
+    }
+
+    private void add(PeerId from, Reply reply, Offer offer, BlockTime now) {
+        // One changed set bars all offers: a fork by former validators would show the set as unchanged.
+        expired |= anchor.hasExpired(offer, now);
+        Candidate before = candidates.stream()
+                .filter(known -> known.offer().header().equals(offer.header()))
+                .findFirst()
+                .orElseGet(() -> new Candidate(offer, from, List.of(), false));
+        candidates.removeIf(known -> known.offer().header().equals(offer.header()));
+        // The epoch's first block in an offer can be checked only against the whole state.
+        boolean replaces = peers.isKnown(offer.set(), from) && !peers.isKnown(offer.set(), before.author());
+        candidates.add(new Candidate(
+                replaces ? offer : before.offer(),
+                replaces ? from : before.author(),
+                Stream.concat(before.servers().stream().filter(peers::has), Stream.of(from))
+                        .toList(),
+                before.anchored() || anchor.proves(reply, offer, verifier)));
+        if (candidates.size() > MAX_CANDIDATES) {
+            candidates.sort(preference());
+            candidates.remove(0);
+        }
+    }
+
+    boolean isOver() {
+        if (replies.isEmpty()) {
+            return ticks >= TIMEOUT_TICKS;
+        }
+        if (ticks < KNOWN_PEER_TIMEOUT_TICKS
+                && pending().stream().anyMatch(peer -> peers.isKnown(anchor.set(), peer))) {
+            return false;
+        }
+        boolean complete = pending().isEmpty()
+                && replies.size() > 1
+                && replies.keySet().stream().anyMatch(peer -> peers.isKnown(anchor.set(), peer));
+        return complete || ticks - firstReplyTick >= SETTLE_TICKS || ticks >= TIMEOUT_TICKS;
+    }
+
+    /** The offers above a height that a connected peer serves, the most preferred first. */
+    List<Candidate> candidatesAbove(Height head) {
+        return candidates.stream()
+                .filter(candidate ->
+                        candidate.height().isAfter(head) && !servers(candidate).isEmpty())
+                .sorted(preference().reversed())
+                .toList();
+    }
+
+    /** Anybody can show a certified block, so the height counts less than who offers it. */
+    private Comparator<Candidate> preference() {
+        return Comparator.comparing(Candidate::anchored)
+                .thenComparingInt(candidate -> -servers(candidate).stream()
+                        .mapToInt(peer -> peers.failures(peer) + (isKnown(candidate, peer) ? 0 : 2))
+                        .min()
+                        .orElse(Integer.MAX_VALUE))
+                .thenComparing(candidate -> candidate.height().equals(query.staged()))
+                .thenComparing(candidate -> servers(candidate).stream().anyMatch(peers::isConfigured))
+                .thenComparing(candidate -> includesHonest(setOf(candidate), servers(candidate)))
+                .thenComparing(Candidate::height);
+    }
+
+    /** The peers to fetch from. Untrusted ones could serve just in time for ever, so they are used only if needed. */
+    List<PeerId> servers(Candidate candidate) {
+        List<PeerId> connected = candidate.servers().stream().filter(peers::has).toList();
+        List<PeerId> known =
+                connected.stream().filter(peer -> isKnown(candidate, peer)).toList();
+        return known.stream().allMatch(peer -> peers.failures(peer) > 0) ? connected : known;
+    }
+
+    private boolean isKnown(Candidate candidate, PeerId peer) {
+        return peers.isKnown(setOf(candidate), peer);
+    }
+
+    /** The latest validators that are proven from the anchor. */
+    private ValidatorSet setOf(Candidate candidate) {
+        return candidate.anchored() ? candidate.offer().set() : anchor.set();
+    }
+
+    /** Why the anchor does not justify a snapshot, if it does not. */
+    Optional<SyncStatus.Obstacle> trustObstacle(Candidate candidate) {
+        if (expired) {
+            return Optional.of(SyncStatus.Obstacle.TRUST_EXPIRED);
+        }
+        SyncStatus.Obstacle unproven = anchor.pin().isPresent()
+                ? SyncStatus.Obstacle.NO_PROOF_FROM_TRUSTED
+                : SyncStatus.Obstacle.NO_PROOF_FROM_HEAD;
+        return candidate.anchored() ? Optional.empty() : Optional.of(unproven);
+    }
+
+    /**
+     * Whether enough peers say that they lack a block. One that has not replied counts as having it.
+     *
+     * @param own whether a validator key is this node's
+     */
+    boolean confirmsMissing(Height block, Candidate candidate, Predicate<PublicKey> own) {
+        // network.md, Left behind
+        ValidatorSet set = setOf(candidate);
+        List<PeerId> lacking = peers.all().stream()
+                .filter(peer -> Optional.ofNullable(replies.get(peer))
+                        .filter(blocks -> !blocks.contain(block))
+                        .isPresent())
+                .toList();
+        List<PeerId> known =
+                peers.all().stream().filter(peer -> peers.isKnown(set, peer)).toList();
+        if (known.isEmpty()) {
+            return 2 * lacking.size() > peers.all().size();
+        }
+        Signers withSelf = signers(set, lacking);
+        boolean byValidators = withSelf.count() > 0;
+        for (ValidatorIndex index : set.indexes()) {
+            withSelf = own.test(set.get(index).key()) ? withSelf.with(index) : withSelf;
+        }
+        return includesHonest(set, lacking) || (byValidators && set.isQuorum(withSelf)) || lacking.containsAll(known);
+    }
+
+    private boolean includesHonest(ValidatorSet set, List<PeerId> some) {
+        return set.powerOf(signers(set, some)).compareTo(set.total().toleratedByzantine()) > 0;
+    }
+
+    private Signers signers(ValidatorSet set, List<PeerId> some) {
+        Signers signers = Signers.none(set.size());
+        for (PeerId peer : some) {
+            signers = peers.indexIn(set, peer).map(signers::with).orElse(signers);
+        }
+        return signers;
+    }
+}

@@ -1,0 +1,247 @@
+package io.quorate.protocol.sync;
+
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.codec.SnapshotContent.None;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Query;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.codec.SnapshotContent.Request;
+import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
+import io.quorate.protocol.gossip.ServingQuota;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.port.SnapshotLayout;
+import io.quorate.protocol.port.SortedState;
+import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.receipt.ReceiptBuilder;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message.SnapshotMessage;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Serves snapshots to peers, within the quota of each. It holds the newest snapshot, and older ones under a lease that each
+ * request renews. {@link Retention} keeps the blocks after all of them.
+ *
+ * <p>A deterministic step machine, owned by one thread. After an exception of the store it remains usable.
+ */
+public final class SnapshotServer implements AutoCloseable {
+    /** Time for a peer to install a snapshot and fetch the blocks after it: 60 s. */
+    private static final int LEASE_TICKS = 240;
+    /** No lease holds a snapshot for longer after a newer one was taken: an hour. */
+    private static final int MAX_LEASE_TICKS = 60 * LEASE_TICKS;
+    /** Beyond this number the oldest snapshot is dropped, if possible one that no trusted peer has leased. */
+    private static final int MAX_SNAPSHOTS = 4;
+    /** The fixed cost of a request, expressed in bytes. */
+    private static final int REQUEST_COST_BYTES = 16 * 1024;
+    /** A short reply is expensive if its range has many deleted entries. Untrusted peers get a third of a core. */
+    private static final long NANOS_PER_BYTE = 20;
+
+    private final BlockStore store;
+    private final ReceiptBuilder proofs;
+    private final SnapshotLayout layout;
+    private final int partBytes;
+    private final Network network;
+    private final Predicate<PeerId> trusted;
+    private final LongSupplier cpuNanos;
+    private final Set<PeerId> connected = new TreeSet<>();
+    private final TreeMap<Height, Held> snapshots = new TreeMap<>();
+    private final ServingQuota quota = new ServingQuota();
+    private Height newest = Height.ZERO;
+    private long ticks;
+
+    private static final class Held {
+        private final Offer offer;
+        private final SortedState state;
+        private long supersededAt;
+        private long leasedUntil;
+        private long leasedByTrustedUntil;
+
+        Held(Offer offer, SortedState state) {
+            this.offer = offer;
+            this.state = state;
+        }
+    }
+
+    /**
+     * Creates a server without snapshots.
+     *
+     * @param trusted whether a peer is a validator or reserved; all others share one quota
+     * @param cpuNanos the processor time of the owning thread
+     */
+    public SnapshotServer(
+            SyncConfig config,
+            BlockStore store,
+            SnapshotLayout layout,
+            Network network,
+            Predicate<PeerId> trusted,
+            LongSupplier cpuNanos) {
+        this.store = store;
+        this.proofs = new ReceiptBuilder(store, config.genesis());
+        this.layout = layout;
+        this.partBytes = config.partBytes();
+        this.network = network;
+        this.trusted = trusted;
+        this.cpuNanos = cpuNanos;
+    }
+
+    /** Takes over the state after a block that {@link SnapshotPolicy} chose, and closes it in the end. */
+    public void add(Head head, SortedState state) {
+        Optional.ofNullable(snapshots.get(newest)).ifPresent(held -> held.supersededAt = ticks);
+        newest = head.block().height();
+        try {
+            proofs.path(head.block().header(), head.epoch())
+                    .ifPresent(path -> snapshots.put(
+                            newest,
+                            new Held(new Offer(path, head.block(), head.epoch().set()), state)));
+        } finally {
+            if (!snapshots.containsKey(newest)) {
+                state.close();
+            }
+        }
+        expire();
+        if (snapshots.size() > MAX_SNAPSHOTS) {
+            superseded().stream()
+                    .min(Comparator.comparing(held -> held.leasedByTrustedUntil > ticks))
+                    .ifPresent(this::drop);
+        }
+    }
+
+    /** The height of the oldest snapshot that is served. */
+    public Optional<Height> oldest() {
+        return snapshots.keySet().stream().findFirst();
+    }
+
+    /** Takes one input: a change of connections, a snapshot message from {@link Ingress}, or a tick. Ignores replies. */
+    public void step(Input input) {
+        if (input instanceof Input.Connected peer) {
+            connected.add(peer.peer());
+        } else if (input instanceof Input.Disconnected peer) {
+            connected.remove(peer.peer());
+        } else if (input instanceof Input.Fired) {
+            ticks++;
+            quota.refill(connected::contains);
+            expire();
+        } else if (input instanceof Input.Received received
+                && received.content() instanceof Input.Content.Snapshot snapshot) {
+            onMessage(received.from(), snapshot.content());
+        }
+    }
+
+    private List<Held> superseded() {
+        return List.copyOf(snapshots.headMap(newest).values());
+    }
+
+    private void expire() {
+        for (Held held : superseded()) {
+            boolean blocksPruned =
+                    store.oldest().isAfter(held.offer.header().height().next());
+            if (blocksPruned || ticks >= Math.min(held.leasedUntil, held.supersededAt + MAX_LEASE_TICKS)) {
+                drop(held);
+            }
+        }
+    }
+
+    private void drop(Held held) {
+        snapshots.remove(held.offer.header().height());
+        held.state.close();
+    }
+
+    private void onMessage(PeerId from, SnapshotContent content) {
+        if (content instanceof Query query) {
+            serve(from, () -> reply(from, query));
+        } else if (content instanceof Request request) {
+            if (layout.isProvable(new StateRange(request.from(), request.to()))) {
+                serve(from, () -> part(from, request));
+            } else {
+                network.penalize(from, PeerFault.MALFORMED, "a request for entries that cannot be proven");
+            }
+        }
+    }
+
+    /** A request over the quota is dropped, and the peer retries. */
+    private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
+        boolean isTrusted = trusted.test(peer);
+        if (quota.take(peer, isTrusted, REQUEST_COST_BYTES)) {
+            long before = cpuNanos.getAsLong();
+            byte[] bytes = SnapshotContent.encode(reply.get());
+            quota.charge(peer, isTrusted, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE));
+            if (bytes.length <= SnapshotMessage.MAX_BYTES) {
+                network.send(peer, new SnapshotMessage(bytes));
+            }
+        }
+    }
+
+    private Reply reply(PeerId peer, Query query) {
+        Height oldest = store.oldest();
+        Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
+        boolean needed = query.bootstrap() || oldest.number() - 1 > query.head().number();
+        Optional<Offer> offer = Stream.of(query.staged(), newest)
+                .filter(height -> needed && height.isAfter(query.head()) && snapshots.containsKey(height))
+                .findFirst()
+                .flatMap(height -> lease(peer, height))
+                .map(held -> held.offer);
+        if (offer.isEmpty()) {
+            return new Reply(oldest, head, offer, Optional.empty(), List.of());
+        }
+        BlockHeader target = offer.get().header();
+        if (query.trusted().equals(Height.ZERO)) {
+            List<Step> link = query.head().equals(Height.ZERO) ? List.of() : proofs.link(query.epoch(), target);
+            return new Reply(oldest, head, offer, Optional.empty(), link);
+        }
+        Optional<BlockHeader> pinned = store.header(query.trusted());
+        Optional<EpochStart> epoch = pinned.flatMap(this::epochAfter);
+        return new Reply(
+                oldest,
+                head,
+                offer,
+                epoch.map(start -> new TrustedHeader(pinned.orElseThrow(), start.set())),
+                epoch.map(start -> proofs.link(start.epoch(), target)).orElse(List.of()));
+    }
+
+    /** The epoch of a block's child. */
+    private Optional<EpochStart> epochAfter(BlockHeader header) {
+        return store.epoch(header.epoch().next())
+                .filter(start -> start.height().equals(header.height()))
+                .or(() -> store.epoch(header.epoch()));
+    }
+
+    private SnapshotContent part(PeerId peer, Request request) {
+        return lease(peer, request.height())
+                .<SnapshotContent>map(held -> Part.read(held.state, request, partBytes))
+                .orElseGet(() -> new None(request.height()));
+    }
+
+    private Optional<Held> lease(PeerId peer, Height height) {
+        Optional<Held> found = Optional.ofNullable(snapshots.get(height));
+        found.ifPresent(held -> {
+            held.leasedUntil = ticks + LEASE_TICKS;
+            if (trusted.test(peer)) {
+                held.leasedByTrustedUntil = held.leasedUntil;
+            }
+        });
+        return found;
+    }
+
+    /** Closes all snapshots. */
+    @Override
+    public void close() {
+        List.copyOf(snapshots.values()).forEach(this::drop);
+    }
+}

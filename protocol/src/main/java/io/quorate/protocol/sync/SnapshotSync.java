@@ -1,0 +1,257 @@
+package io.quorate.protocol.sync;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.Network;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is left
+ * behind (network.md, Left behind). It only reads the node's store, so the replica runs on until the snapshot is verified.
+ *
+ * <p>A deterministic step machine. One thread owns it, and reads {@link #status} after each step. An exception is fatal.
+ */
+public final class SnapshotSync implements AutoCloseable {
+    /** The period over which the progress by blocks is measured: 10 s. */
+    private static final int PROGRESS_TICKS = 40;
+    /** Failed downloads after which a node without a store starts from genesis. */
+    private static final int MAX_BOOTSTRAP_ATTEMPTS = 25;
+    /**
+     * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the only
+     * server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the end.
+     */
+    private static final long DOWNLOAD_TIMEOUT_TICKS = 240;
+
+    private final SyncConfig config;
+    private final BlockStore store;
+    private final Restoration restoration;
+    private final ReceiptVerifier verifier;
+    private final SyncPeers peers;
+    private final Predicate<PublicKey> own;
+    private final boolean bootstrap;
+
+    private SyncStatus status;
+    private Optional<OfferRound> round = Optional.empty();
+    private Optional<SnapshotDownload> download = Optional.empty();
+    private Optional<Pin> unconfirmed;
+    private BlockTime headTimeBefore;
+    private boolean joining;
+    private boolean finished;
+    private long downloadTimeoutTicks = DOWNLOAD_TIMEOUT_TICKS;
+    private long ticks;
+    private int attempts;
+
+    /**
+     * Creates the machine, which closes {@code restoration} in the end.
+     *
+     * @param configured whether the operator named a peer, as a bootnode or reserved node
+     * @param own whether a validator key is this node's
+     */
+    public SnapshotSync(
+            SyncConfig config,
+            SignatureScheme votes,
+            BlockStore store,
+            Restoration restoration,
+            Network network,
+            Predicate<PeerId> configured,
+            Predicate<PublicKey> own) {
+        this.config = config;
+        this.store = store;
+        this.restoration = restoration;
+        this.verifier = new ReceiptVerifier(config.genesis(), votes, (kind, name) -> Optional.empty());
+        this.peers = new SyncPeers(network, configured);
+        this.own = own;
+        this.bootstrap = store.head().isEmpty();
+        this.status = bootstrap ? new SyncStatus.Discovering() : new SyncStatus.Following();
+        this.unconfirmed = config.trusted();
+        TrustAnchor anchor = TrustAnchor.of(config, store.head());
+        this.headTimeBefore = anchor.time();
+        this.joining = anchor.height().equals(store.oldest());
+    }
+
+    /** The status after the last step. */
+    public SyncStatus status() {
+        return status;
+    }
+
+    /** Takes one input: a change of connections, a snapshot message from {@link Ingress}, or a tick. Ignores requests. */
+    public void step(BlockTime now, Input input) {
+        if (input instanceof Input.Connected connected) {
+            peers.connected(connected.peer(), connected.validator());
+        } else if (input instanceof Input.Disconnected disconnected) {
+            peers.disconnected(disconnected.peer());
+        } else if (input instanceof Input.Rejected rejected) {
+            peers.reject(rejected.from(), rejected.peerFault(), rejected.reason());
+        } else if (input instanceof Input.Fired && !finished) {
+            onTick(now);
+        } else if (input instanceof Input.Received received
+                && received.content() instanceof Input.Content.Snapshot snapshot
+                && peers.has(received.from())) {
+            if (snapshot.content() instanceof Reply reply) {
+                round.ifPresent(open -> open.onReply(received.from(), reply, now));
+            } else {
+                download.ifPresent(running -> running.onReply(received.from(), snapshot.content()));
+            }
+        }
+        round.filter(OfferRound::isOver).ifPresent(this::decide);
+        download.ifPresent(this::settle);
+    }
+
+    private TrustAnchor anchor() {
+        return TrustAnchor.of(config, store.head());
+    }
+
+    private void onTick(BlockTime now) {
+        if (bootstrap && ticks == 0) {
+            discover();
+        }
+        if (++ticks % PROGRESS_TICKS == 0 && !bootstrap) {
+            measureProgress(now);
+        }
+        unconfirmed.filter(pin -> !pin.height().isAfter(anchor().height())).ifPresent(this::confirm);
+        round.ifPresent(OfferRound::onTick);
+        download.ifPresent(SnapshotDownload::onTick);
+    }
+
+    /** The trusted block binds a node that reaches its height by blocks, too. */
+    private void confirm(Pin pin) {
+        unconfirmed = Optional.empty();
+        BlockStore.ifReadable(() -> store.header(pin.height()))
+                .filter(header -> !pin.is(header))
+                .ifPresent(header -> finish(new SyncStatus.Forked(pin, header.id())));
+    }
+
+    /** Moving is not enough: a Byzantine peer that alone has the old blocks could serve them as slowly as it likes. */
+    private void measureProgress(BlockTime now) {
+        TrustAnchor head = anchor();
+        Duration period = config.tick().multipliedBy(PROGRESS_TICKS);
+        boolean current =
+                !now.isAfter(head.time().plus(period).plus(config.genesis().blockInterval()));
+        boolean gaining = head.time().isAfter(headTimeBefore.plus(period).plus(period.dividedBy(4)));
+        headTimeBefore = head.time();
+        if (download.isPresent()) {
+            return;
+        }
+        if (current) {
+            joining &= head.height().equals(store.oldest());
+            restoration.discard();
+        }
+        if (current || gaining) {
+            round = Optional.empty();
+            status = new SyncStatus.Following();
+        } else if (round.isEmpty()) {
+            discover();
+        }
+    }
+
+    private void discover() {
+        download = Optional.empty();
+        Height staged = restoration.current().map(BlockHeader::height).orElse(Height.ZERO);
+        round = Optional.of(new OfferRound(peers, verifier, anchor(), staged, bootstrap));
+    }
+
+    private void decide(OfferRound over) {
+        round = Optional.empty();
+        Height head = anchor().height();
+        List<OfferRound.Candidate> needed = over.candidatesAbove(head).stream()
+                .filter(candidate -> bootstrap || over.confirmsMissing(head.next(), candidate, own))
+                .toList();
+        Optional<OfferRound.Candidate> usable = needed.stream()
+                .filter(candidate -> obstacle(over, candidate).isEmpty())
+                .findFirst();
+        if (usable.isPresent()) {
+            List<PeerId> servers = over.servers(usable.get());
+            restoration.choose(usable.get().offer().header());
+            download = Optional.of(new SnapshotDownload(peers, restoration, usable.get(), servers, config.partBytes()));
+            status = new SyncStatus.Downloading(usable.get().height(), servers.size());
+            return;
+        }
+        finished = bootstrap;
+        status = needed.isEmpty() ? new SyncStatus.Following() : blocked(over, needed.get(0), head);
+    }
+
+    private SyncStatus blocked(OfferRound over, OfferRound.Candidate best, Height head) {
+        List<Step> path = best.offer().path();
+        Height boundary = path.get(Math.max(0, path.size() - 2)).header().height();
+        boolean endsEpoch =
+                !best.offer().set().hash().equals(best.offer().header().validators());
+        return new SyncStatus.Blocked(
+                obstacle(over, best).orElseThrow(),
+                best.height(),
+                boundary.isAfter(head) && !endsEpoch ? boundary : best.height());
+    }
+
+    private Optional<SyncStatus.Obstacle> obstacle(OfferRound over, OfferRound.Candidate candidate) {
+        boolean mayDiscard = switch (config.history()) {
+            case KEEP -> false;
+            case KEEP_ONCE_SYNCED -> joining;
+            case DISCARD -> true;
+        };
+        // Trust comes first: nobody is advised to give up an archive for a snapshot that is not proven.
+        return over.trustObstacle(candidate)
+                .or(() -> config.haltHeight()
+                        .filter(candidate.height()::isAfter)
+                        .map(halt -> SyncStatus.Obstacle.HALT_HEIGHT))
+                .or(() -> mayDiscard ? Optional.empty() : Optional.of(SyncStatus.Obstacle.ARCHIVE));
+    }
+
+    /** Ends a download that is needless, complete or hopeless. */
+    private void settle(SnapshotDownload running) {
+        OfferRound.Candidate candidate = running.candidate();
+        if (!candidate.height().isAfter(anchor().height())) {
+            download = Optional.empty();
+            restoration.discard();
+            status = new SyncStatus.Following();
+        } else if (restoration.isComplete()) {
+            Optional<String> problem = restoration.seal(candidate.offer());
+            if (problem.isEmpty()) {
+                finish(new SyncStatus.Restored(candidate.height()));
+            } else {
+                // The state stays, for the offer of another peer.
+                peers.reject(candidate.author(), PeerFault.INVALID_CERTIFICATE, problem.get());
+                retry();
+            }
+        } else if (running.ticks() >= downloadTimeoutTicks) {
+            downloadTimeoutTicks *= 2;
+            running.abort();
+            retry();
+        } else if (!running.hasServers()) {
+            retry();
+        }
+    }
+
+    private void retry() {
+        if (bootstrap && ++attempts >= MAX_BOOTSTRAP_ATTEMPTS) {
+            finish(new SyncStatus.Following());
+        } else {
+            discover();
+        }
+    }
+
+    private void finish(SyncStatus last) {
+        finished = true;
+        round = Optional.empty();
+        download = Optional.empty();
+        status = last;
+    }
+
+    /** Closes the staging store. What is staged stays for the next start. */
+    @Override
+    public void close() {
+        restoration.close();
+    }
+}

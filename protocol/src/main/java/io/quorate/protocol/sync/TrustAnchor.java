@@ -1,0 +1,76 @@
+package io.quorate.protocol.sync;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VotingPower;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The block from which a snapshot must be proven: the node's last final block, or the operator's trusted block if that is
+ * later. See network.md, Left behind.
+ *
+ * @param height the height of the node's last final block
+ * @param time its time
+ * @param epoch the epoch of the next block
+ * @param set the validators of that epoch
+ * @param pin the trusted block, if it is above that height
+ */
+record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set, Optional<Pin> pin) {
+    static TrustAnchor of(SyncConfig config, Optional<Head> head) {
+        Genesis genesis = config.genesis();
+        return head.map(last -> new TrustAnchor(
+                        last.block().height(),
+                        last.block().header().time(),
+                        last.epoch().epoch(),
+                        last.epoch().set(),
+                        config.trusted()
+                                .filter(pin -> pin.height().isAfter(last.block().height()))))
+                .orElseGet(() -> new TrustAnchor(
+                        Height.ZERO, genesis.time(), Epoch.ZERO.next(), genesis.validators(), config.trusted()));
+    }
+
+    /** Whether a reply proves its offer from this anchor. The offer's path from genesis is verified already. */
+    boolean proves(Reply reply, Offer offer, ReceiptVerifier verifier) {
+        if (pin.isEmpty()) {
+            return verifier.links(height, set, reply.link(), offer.path());
+        }
+        if (pin.get().height().equals(offer.header().height())) {
+            return pin.get().is(offer.header());
+        }
+        return reply.trusted()
+                .filter(shown -> pin.get().is(shown.header())
+                        && shown.next().hash().equals(shown.header().nextValidators()))
+                .filter(shown -> verifier.links(shown.header().height(), shown.next(), reply.link(), offer.path()))
+                .isPresent();
+    }
+
+    /**
+     * Whether validators that have left could have signed a fork without risk. A node without a block has only genesis to
+     * trust, whether it fetches blocks or a snapshot.
+     */
+    boolean hasExpired(Offer offer, BlockTime now) {
+        return pin.isEmpty()
+                && height.isAfter(Height.ZERO)
+                && BlockTime.max(now, offer.header().time()).isAfter(time.plus(Evidence.WINDOW))
+                && !powers(set).equals(powers(offer.set()));
+    }
+
+    /** Without the leader weights, which have no part in a quorum. */
+    private static Map<PublicKey, VotingPower> powers(ValidatorSet set) {
+        Map<PublicKey, VotingPower> powers = new TreeMap<>();
+        set.validators().forEach(validator -> powers.put(validator.key(), validator.power()));
+        return powers;
+    }
+}

@@ -137,7 +137,12 @@ final class EquivocationDetector {
 
     /** Whether an unverified vote is new and contradicts a held one, so that it has to be verified. */
     boolean contradicts(EpochState current, Vote vote) {
-        return tally(current, vote.subject())
+        // A vote that is not kept would be verified each time that it is sent, and on the replica's thread.
+        return epochOf(current, vote.subject())
+                .filter(epoch -> epoch.admits(vote.subject().view()))
+                .flatMap(epoch -> epoch.known(vote.subject().view()))
+                .map(ViewState::tally)
+                .filter(tally -> tally.hasRoomFor(vote))
                 .filter(tally -> tally.voteOf(vote.validator(), vote.subject()).isEmpty())
                 .flatMap(tally -> tally.evidence(vote))
                 .isPresent();

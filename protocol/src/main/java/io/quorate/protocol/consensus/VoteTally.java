@@ -60,7 +60,7 @@ final class VoteTally {
             return new Outcome.Repeated();
         }
         // consensus.md, Windows: up to two different subjects for each (validator, round, kind)
-        if (subjectsOf(vote.validator(), vote.subject().kind()).size() >= SUBJECTS_EACH) {
+        if (!hasRoomFor(vote)) {
             return new Outcome.Surplus();
         }
         if (bucket == null) {
@@ -75,6 +75,11 @@ final class VoteTally {
                     new Certificate(vote.subject(), bucket.signers, List.copyOf(bucket.signatures.values())));
         }
         return new Outcome.Counted();
+    }
+
+    /** Whether a further subject of this vote's validator and kind would be kept. */
+    boolean hasRoomFor(Vote vote) {
+        return subjectsOf(vote.validator(), vote.subject().kind()).size() < SUBJECTS_EACH;
     }
 
     /** Evidence of equivocation, if this vote contradicts a held one. */

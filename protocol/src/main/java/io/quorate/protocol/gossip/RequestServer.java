@@ -171,11 +171,18 @@ public final class RequestServer {
     }
 
     private boolean mayTake(PeerId from, long bytes) {
-        return quota.take(from, isValidator(from), bytes);
+        return quota.take(account(from), isValidator(from), bytes);
     }
 
     private void charge(PeerId from, long bytes) {
-        quota.charge(from, isValidator(from), bytes);
+        quota.charge(account(from), isValidator(from), bytes);
+    }
+
+    /** All nodes of a validator share one account, so that a new node key does not clear its debt. */
+    private PeerId account(PeerId peer) {
+        return peers.validator(peer, consensus.state().epoch().set())
+                .map(index -> new PeerId("validator " + index))
+                .orElse(peer);
     }
 
     private boolean isValidator(PeerId peer) {

@@ -9,6 +9,8 @@ import io.quorate.crypto.signature.Signer;
 /** A fast signature scheme for tests. Signatures bind key and message, but anyone can forge them. */
 final class HashScheme implements SignatureScheme {
     private final int signatureBytes;
+    /** Number of signatures checked so far. */
+    int checks;
 
     HashScheme() {
         this(64);
@@ -45,6 +47,7 @@ final class HashScheme implements SignatureScheme {
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Signature signature) {
+        checks++;
         return sign(key, message).equals(signature);
     }
 

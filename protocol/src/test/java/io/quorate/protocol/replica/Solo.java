@@ -54,6 +54,7 @@ final class Solo implements Network {
     final TestChain chain;
     final int self;
     final MemoryBlockStore store = new MemoryBlockStore();
+    final HashScheme transactionScheme = new HashScheme();
     final MemoryDisk disk = new MemoryDisk();
     final MemorySigningJournal journal;
     final List<Sent> sent = new ArrayList<>();
@@ -97,7 +98,7 @@ final class Solo implements Network {
         this.chain = chain;
         this.self = self;
         this.journal = new MemorySigningJournal(disk, journalFullAt);
-        this.verifier = Verifier.of(chain.genesis, votes, TestChain.SCHEME);
+        this.verifier = Verifier.of(chain.genesis, votes, transactionScheme);
         name("root", chain.root);
     }
 

@@ -69,6 +69,7 @@ class CharactersTest {
         "WITHHOLD, sends votes to some peers only",
         "REPLAY, repeats old votes",
         "FUTURE_SPAM, votes far ahead",
+        "SIGNATURE_FLOOD, proposes far ahead",
         "HALF, sends votes to some peers only",
         "DAWDLE, sends late",
         "NULLIFY, never finalizes",

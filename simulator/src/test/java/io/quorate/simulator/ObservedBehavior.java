@@ -101,6 +101,9 @@ final class ObservedBehavior implements RunObserver {
                 && isOld(from, cast.vote().subject().round())) {
             record("repeats old votes", from);
         }
+        if (message instanceof Message.ProposalMessage proposal && proposal.proposal().round().view().number() > FAR_VIEW) {
+            record("proposes far ahead", from);
+        }
         if (message instanceof Message.StatusMessage statusMessage
                 && statusMessage.status().finalizedHeight().number() > height + MAX_HEIGHT_AHEAD) {
             record("claims a false height", from);

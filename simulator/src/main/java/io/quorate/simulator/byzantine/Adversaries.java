@@ -36,6 +36,7 @@ public final class Adversaries {
             case FORGE_CERTIFICATES -> new CertificateForger();
             case REPLAY -> new Replayer();
             case FUTURE_SPAM -> new FutureSpammer();
+            case SIGNATURE_FLOOD -> new SignatureFlooder();
             case FRAME -> new Framer();
             case HALF -> sending(Distortions::voteToOneHalf);
             // It changes no message. The cluster runs a second node with the same key.

@@ -130,9 +130,15 @@ final class Forgery {
                 new Transaction.Salt(0, salt),
                 block.header().time().plus(LIFETIME),
                 List.of(new byte[] {6}));
+        List<Transaction> body = new ArrayList<>(block.transactions());
+        body.add(bad.signed(Signature.of(new byte[SIGNATURE_BYTES])));
+        return withBody(block, body);
+    }
+
+    /** The block with another body, which matches its header. */
+    static Block withBody(Block block, List<Transaction> body) {
         return changed(block, draft -> {
-            draft.transactions = new ArrayList<>(draft.transactions);
-            draft.transactions.add(bad.signed(Signature.of(new byte[SIGNATURE_BYTES])));
+            draft.transactions = body;
             draft.transactionCount = draft.transactions.size();
             draft.operationCount = Block.operationCount(draft.transactions);
             draft.bodySize = Block.bodySize(draft.transactions);

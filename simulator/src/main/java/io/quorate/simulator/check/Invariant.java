@@ -36,6 +36,8 @@ public enum Invariant {
     MONOTONE("a node went backwards", true),
     /** No collection of a replica exceeds its limit. */
     BOUNDED("a collection grew beyond its bound", true),
+    /** A node checks no signatures of expired transactions, and of few proposals in a round. */
+    CHEAP_CHECKS_FIRST("a node verified transactions that it cannot use", true),
     /** The operations on the key-value store are linearizable. */
     LINEARIZABLE("the key-value history has no order", true),
     /** Each vote counts once, and a decision is final. */

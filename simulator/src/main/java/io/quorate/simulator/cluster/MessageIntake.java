@@ -21,6 +21,7 @@ final class MessageIntake {
     private final Connections connections;
     private final ExpectedEvidence expectedEvidence;
     private final StepInputs inputs;
+    private final VerificationCheck verification;
     private PeerRateLimiter rateLimiter;
     private Optional<Ingress> ingress = Optional.empty();
 
@@ -35,6 +36,7 @@ final class MessageIntake {
         this.connections = connections;
         this.expectedEvidence = expectedEvidence;
         this.inputs = inputs;
+        this.verification = new VerificationCheck(node.number());
         this.rateLimiter = newRateLimiter(false);
     }
 
@@ -55,6 +57,7 @@ final class MessageIntake {
 
     /** The node's replica has started. */
     void open(Replica started) {
+        verification.clear();
         ingress = Optional.of(new Ingress(world.verifier(), node.key()::equals, started));
     }
 
@@ -81,6 +84,7 @@ final class MessageIntake {
         Optional<Input> input =
                 world.costs().map(model -> model.checking(node, verify)).orElseGet(verify);
         if (input.isPresent() && input.get() instanceof Input.Received received) {
+            verification.check(received, running);
             inputs.add(new StepInputs.Arrival(from, received));
             return;
         }

@@ -55,6 +55,8 @@ public enum CharacterKind {
     BAD_TRANSACTION,
     /** Sends evidence that proves nothing. */
     FORGE_EVIDENCE,
+    /** Sends expired transactions and useless proposals, to occupy the verifiers. */
+    SIGNATURE_FLOOD,
     /** Sends finalize votes to one half of the validators and nullify votes of the same views to the other. */
     SPLIT_FINALIZE,
     /** Sends notarize votes for different blocks to each half of the validators. */

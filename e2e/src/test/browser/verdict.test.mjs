@@ -5,7 +5,7 @@ import { judged } from './verdict.js';
 
 const WELL = {
   healthy: true, progress: 'FINALIZING', signing: 'SIGNING', quorumConnected: true, sinceFinalizedMillis: 400,
-  connectedPower: 1, totalPower: 4, quorumPower: 3, notConnected: [], notVoting: [], wrongClocks: [],
+  connectedPower: 1, totalPower: 4, quorumPower: 3, notConnected: [], notVoting: [], wrongClocks: [], flooding: [],
 };
 const said = (changes) => Object.values(judged({ ...WELL, ...changes }, 7)).join(' | ');
 
@@ -14,6 +14,10 @@ test('connected and voting are told apart', () => {
   assert.equal(
     said({ notConnected: [{ name: 'bob' }], notVoting: [{ index: 2 }] }),
     'fair | Blocks become final | Not connected: bob. Connected, but not voting: #2.');
+});
+
+test('a flooding validator is named', () => {
+  assert.equal(said({ flooding: [{ name: 'bob' }] }), 'fair | Blocks become final | Flooding this node: bob.');
 });
 
 test('a validator that does not sign says why', () => {

@@ -152,6 +152,14 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (finalizes() && !health.path("notVoting").isEmpty()) {
             steps.add("ask " + names(health.path("notVoting")) + " the same question (--rpc), before one more fails");
         }
+        for (JsonNode validator : health.path("flooding")) {
+            steps.add("tell the operator of " + name(validator)
+                    + " that its node is faulty or compromised, if the flood lasts");
+            for (JsonNode peer : validator.path("peers")) {
+                steps.add("if the others are a quorum without it, you can disconnect it: quorate peers ban "
+                        + peer.asText());
+            }
+        }
         for (JsonNode wrong : health.path("wrongClocks")) {
             steps.add("synchronise the clock of " + name(wrong));
         }
@@ -262,6 +270,10 @@ record Diagnosis(JsonNode health, JsonNode set) {
         for (JsonNode validator : health.path("notVoting")) {
             lines.add("silent      " + name(validator) + " is connected, and has not voted for "
                     + validator.path("silentMillis").asLong() / 1_000 + " s");
+        }
+        for (JsonNode validator : health.path("flooding")) {
+            lines.add("flooding    " + name(validator) + " sends " + text(validator, "signaturesPerSecond")
+                    + " signatures a second, far more than the chain needs");
         }
         for (JsonNode validator : health.path("wrongClocks")) {
             lines.add("clock       that of " + name(validator) + " is "

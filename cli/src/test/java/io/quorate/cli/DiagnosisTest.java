@@ -76,6 +76,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void aFloodingValidatorIsNamed() {
+        health.putArray("flooding")
+                .addObject()
+                .put("name", "bob")
+                .put("signaturesPerSecond", 22_500)
+                .putArray("peers")
+                .add("12D3bob");
+
+        assertThat(diagnosis().finalizes()).isTrue();
+        assertThat(diagnosis().lines())
+                .contains("flooding    bob sends 22500 signatures a second, far more than the chain needs");
+        assertThat(diagnosis().advice()).contains("operator of bob", "quorate peers ban 12D3bob");
+    }
+
+    @Test
     void aStoppedNodeSaysNothingAboutTheChain() {
         health.put("healthy", false).put("finalizing", false).put("signing", "STOPPED");
         lose("bob", 0);

@@ -37,7 +37,9 @@ import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
@@ -70,7 +72,7 @@ import java.util.stream.Stream;
  * A program for tests: a Byzantine validator in a real network. It runs an honest replica with a real key and
  * transport, and distorts its messages with a behaviour from the simulator. It ends when its standard input ends.
  *
- * <p>Arguments: behaviours (the simulator's, {@code flood}, {@code push} or {@code repeat}; {@code a+b} combines them),
+ * <p>Arguments: behaviours (the simulator's, {@code flood}, {@code push}, {@code occupy-verifiers} or {@code repeat}; {@code a+b} combines them),
  * development name, chain, port, directory, bootnodes.
  */
 public final class ByzantineNode implements Network {
@@ -85,11 +87,12 @@ public final class ByzantineNode implements Network {
     private final Published published = new Published();
     private final PeerNetwork network;
 
-    private Adversary character(String label) {
+    private Adversary character(String label, ChainId chain, Signer signer) {
         return switch (label) {
             case "flood" -> new Flooder();
             case "push" -> new Pusher();
             case "repeat" -> new Repeater();
+            case "occupy-verifiers" -> new Occupier(new VerifierAttack(chain, signer));
             case "twins" -> throw new IllegalArgumentException("twins are two machines: start this program twice");
             default ->
                 Adversaries.of(CharacterKind.ofLabel(label)
@@ -104,6 +107,27 @@ public final class ByzantineNode implements Network {
         @Override
         public void onTick(Liar self) {
             sendToAll(new Message.VoteRequest(Round.of(1, 1)), PER_TICK);
+        }
+    }
+
+    /** Sends 50 messages of the attack a second to each of the first two validators. */
+    private final class Occupier implements Adversary {
+        private static final int PER_TICK = 5;
+
+        private final VerifierAttack attack;
+
+        Occupier(VerifierAttack attack) {
+            this.attack = attack;
+        }
+
+        @Override
+        public void onTick(Liar self) {
+            ReplicaSnapshot now = published.snapshot();
+            for (int i = 0; i < PER_TICK && now.self().isPresent(); i++) {
+                Message message = attack.next(now.round().epoch(), now.self().get());
+                sendLater(0, message, 0);
+                sendLater(1, message, 0);
+            }
         }
     }
 
@@ -159,7 +183,9 @@ public final class ByzantineNode implements Network {
                 this::sendLater);
         this.byzantineBehavior = new ByzantineBehavior(
                 liar,
-                Stream.of(characters.split("\\+", -1)).map(this::character).toList());
+                Stream.of(characters.split("\\+", -1))
+                        .map(label -> character(label, genesis.chain(), signer))
+                        .toList());
     }
 
     /** Runs the node until standard input ends. */

@@ -101,7 +101,8 @@ final class ObservedBehavior implements RunObserver {
                 && isOld(from, cast.vote().subject().round())) {
             record("repeats old votes", from);
         }
-        if (message instanceof Message.ProposalMessage proposal && proposal.proposal().round().view().number() > FAR_VIEW) {
+        if (message instanceof Message.ProposalMessage proposal
+                && proposal.proposal().round().view().number() > FAR_VIEW) {
             record("proposes far ahead", from);
         }
         if (message instanceof Message.StatusMessage statusMessage

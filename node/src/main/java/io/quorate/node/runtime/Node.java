@@ -27,6 +27,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.Snapshots;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -233,6 +234,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public Optional<PublicKey> lackedKey() {
         return parts.keyCheck.lacked();
+    }
+
+    @Override
+    public Map<PublicKey, Long> flooding() {
+        return parts.signatureLoad.flooding();
     }
 
     @Override

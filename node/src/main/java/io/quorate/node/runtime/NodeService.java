@@ -24,6 +24,7 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.Snapshots;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -156,6 +157,9 @@ public interface NodeService {
 
     /** How long a validator has been silent while others voted; empty if it votes. */
     Optional<Duration> silence(PublicKey validator);
+
+    /** The validators that send far more signatures than the chain needs, with their signatures per second. */
+    Map<PublicKey, Long> flooding();
 
     /** This node's ban of a validator's node; empty if it has none. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);

@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.node.observe.LoadShedding;
 import io.quorate.node.observe.NodeMetrics;
 import io.quorate.node.observe.PeerLog;
+import io.quorate.node.observe.SignatureLoad;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
@@ -27,6 +28,7 @@ import java.util.function.Predicate;
 record PeerEvents(
         PeerRateLimiter rateLimiter,
         VerifierPool verifierPool,
+        SignatureLoad signatureLoad,
         Inbox inbox,
         Published published,
         PeerHeights heights,
@@ -69,6 +71,7 @@ record PeerEvents(
 
     @Override
     public void received(PeerId peer, Message message, int bytes) {
+        signatureLoad.received(peer, message);
         if (!rateLimiter.take(peer, message) || isShed(peer, message)) {
             return;
         }

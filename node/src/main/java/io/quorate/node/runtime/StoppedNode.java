@@ -225,6 +225,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
+    public Map<PublicKey, Long> flooding() {
+        return Map.of();
+    }
+
+    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
     }

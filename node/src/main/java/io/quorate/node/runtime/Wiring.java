@@ -29,6 +29,7 @@ import io.quorate.node.observe.PeerLog;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.RecentObserver;
+import io.quorate.node.observe.SignatureLoad;
 import io.quorate.node.observe.StallDetector;
 import io.quorate.node.observe.StartupLog;
 import io.quorate.node.observe.ValidatorNames;
@@ -122,6 +123,7 @@ final class Wiring {
     final VotingActivity votingActivity;
     private final NotarizingActivity notarizing;
     final LeaderClocks leaderClocks;
+    final SignatureLoad signatureLoad;
     private final ClockLog clockLog;
     final RecentObserver recent = new RecentObserver(System::nanoTime, InstantSource.system());
     /** Completes with the reason if the node stops by itself. */
@@ -174,6 +176,7 @@ final class Wiring {
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
         this.network = network(config, votes);
+        this.signatureLoad = new SignatureLoad(network::validator, names::of, System::nanoTime);
         this.slots = new ValidatorSlots(published::sets, network::validators);
         PeerHeights heights = new PeerHeights();
         this.peers = new ConnectedPeers(network, heights, names, published);
@@ -259,6 +262,7 @@ final class Wiring {
                         votingActivity,
                         notarizing,
                         lateBlocks,
+                        signatureLoad,
                         leaderClocks),
                 List.of(
                         certified,
@@ -293,6 +297,7 @@ final class Wiring {
                 new PeerEvents(
                         rateLimiter,
                         verifierPool,
+                        signatureLoad,
                         inbox,
                         published,
                         heights,
@@ -461,6 +466,7 @@ final class Wiring {
                     connected,
                     snapshot.self().map(self -> snapshot.epoch().set().get(self).key()),
                     stallDetector.progress());
+            signatureLoad.check(snapshot.epoch().set().size());
             peerLog.summarize();
             diskReserve.check();
             maintenance.startDue(new Retention.Demand(

@@ -53,10 +53,12 @@ export function judged(health, view) {
   }
   const silent = health.notVoting.map(label).join(', ');
   const clocks = health.wrongClocks.map(label).join(', ');
+  const flooding = health.flooding.map(label).join(', ');
   const troubles = [
     missing.trim(),
     disk,
     silent === '' ? '' : `Connected, but not voting: ${silent}.`,
+    flooding === '' ? '' : `Flooding this node: ${flooding}.`,
     clocks === '' ? '' : `Wrong clock: ${clocks}.`,
   ].filter((trouble) => trouble !== '');
   return troubles.length === 0

@@ -241,6 +241,29 @@ class HostilePeerTest {
         }
     }
 
+    @Test
+    void aThirdNodeWithOneValidatorKeyIsRefused() throws IOException {
+        Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
+        try (TestPeer alice = TestPeer.start(1);
+                TestPeer first = TestPeer.start(
+                        TestPeer.identity(2, validator), TestPeer.config(0).withBootnodes(List.of(alice.address())));
+                TestPeer second = TestPeer.start(
+                        TestPeer.identity(3, validator), TestPeer.config(0).withBootnodes(List.of(alice.address())))) {
+            alice.network().validators(Set.of(validator.publicKey()));
+            alice.awaitConnected(first);
+            alice.awaitConnected(second);
+            assertThat(alice.network().validator(second.id())).contains(validator.publicKey());
+
+            try (TestPeer third = TestPeer.start(
+                    TestPeer.identity(4, validator), TestPeer.config(0).withBootnodes(List.of(alice.address())))) {
+                third.await(
+                        Event.Refused.class,
+                        refused -> refused.reason().contains("2 other nodes with this validator key"));
+                assertThat(alice.network().peers()).hasSize(2);
+            }
+        }
+    }
+
     private static NetworkConfig.Limits limits(int outbound, int handshakes) {
         return new NetworkConfig.Limits(
                 USUAL.inbound(),

@@ -530,6 +530,11 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
+    public Map<PublicKey, Long> flooding() {
+        return Map.of();
+    }
+
+    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
     }

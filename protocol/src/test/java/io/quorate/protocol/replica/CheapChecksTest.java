@@ -30,7 +30,8 @@ class CheapChecksTest {
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1, 1, 1, 1);
     private final HashScheme votes = new HashScheme();
     private final Solo solo = new Solo(chain, 5, 400, votes).start();
-    private final List<Transaction> body = IntStream.range(0, BODY).mapToObj(chain::transaction).toList();
+    private final List<Transaction> body =
+            IntStream.range(0, BODY).mapToObj(chain::transaction).toList();
     private final int leader = chain.leader(1);
     private final int other = leader == 0 ? 1 : 0;
 
@@ -39,7 +40,8 @@ class CheapChecksTest {
     }
 
     private Message proposal(int proposer, long view, Block block, Optional<Certificate> entry) {
-        return new Message.ProposalMessage(new Proposal(block, chain.vote(proposer, Solo.notarizes(view, 0, block))), entry);
+        return new Message.ProposalMessage(
+                new Proposal(block, chain.vote(proposer, Solo.notarizes(view, 0, block))), entry);
     }
 
     private Optional<Certificate> nullification(long view) {
@@ -90,7 +92,9 @@ class CheapChecksTest {
         solo.propose(block(1), 1, 0);
 
         assertThat(solo.transactionScheme.checks).isEqualTo(2 * BODY);
-        assertThat(solo.replica().snapshot().evidence()).extracting(Evidence::misbehaviour).containsExactly(Misbehaviour.EQUIVOCATION);
+        assertThat(solo.replica().snapshot().evidence())
+                .extracting(Evidence::misbehaviour)
+                .containsExactly(Misbehaviour.EQUIVOCATION);
     }
 
     @Test
@@ -130,7 +134,9 @@ class CheapChecksTest {
     @Test
     void aThirdContradictingVoteIsNotVerifiedByTheReplicaEachTime() {
         Subject certified = Solo.notarizes(1, 0, block(0));
-        solo.votes(Solo.notarizes(1, 0, block(1)), 6).votes(Solo.notarizes(1, 0, block(2)), 6).certify(certified, 0, 1, 2, 3, 4);
+        solo.votes(Solo.notarizes(1, 0, block(1)), 6)
+                .votes(Solo.notarizes(1, 0, block(2)), 6)
+                .certify(certified, 0, 1, 2, 3, 4);
         int before = votes.checks;
 
         solo.votes(certified, 6, 6, 6, 6, 6);
@@ -148,7 +154,8 @@ class CheapChecksTest {
         solo.sent.clear();
 
         PeerId second = new PeerId("second node key");
-        solo.step(new Input.Connected(second, Optional.of(TestChain.signer(other).publicKey())));
+        solo.step(
+                new Input.Connected(second, Optional.of(TestChain.signer(other).publicKey())));
         solo.from(second, request);
 
         assertThat(solo.sent(Message.BlockResponse.class)).isEmpty();

@@ -28,14 +28,17 @@ final class SignatureFlooder implements Adversary {
     @Override
     public void onReceive(Liar self, Message message) {
         // Not those of another flooder, whose distant views would hide the current one.
-        if (message instanceof Message.ProposalMessage proposal && proposal.proposal().round().view().number() < DISTANT_VIEW) {
+        if (message instanceof Message.ProposalMessage proposal
+                && proposal.proposal().round().view().number() < DISTANT_VIEW) {
             newest = Optional.of(proposal);
         }
     }
 
     @Override
     public void onTick(Liar self) {
-        List<Transaction> expired = Stream.generate(() -> self.transaction(salt++, BlockTime.EPOCH, new byte[] {6})).limit(TRANSACTIONS).toList();
+        List<Transaction> expired = Stream.generate(() -> self.transaction(salt++, BlockTime.EPOCH, new byte[] {6}))
+                .limit(TRANSACTIONS)
+                .toList();
         self.sendToAll(new Message.TransactionsMessage(Optional.empty(), expired));
         newest.ifPresent(seen -> {
             Block block = Forgery.withBody(seen.proposal().block(), expired);

@@ -24,14 +24,20 @@ final class VerificationCheck {
     /** Call this before the replica takes the input. */
     void check(Input.Received input, Replica replica) {
         if (input.content() instanceof Input.Content.NewTransactions batch) {
-            require(batch.transactions().stream().noneMatch(transaction -> replica.time().isAfter(transaction.value().expiry())), "an expired transaction");
+            require(
+                    batch.transactions().stream()
+                            .noneMatch(transaction ->
+                                    replica.time().isAfter(transaction.value().expiry())),
+                    "an expired transaction");
         } else if (input.content() instanceof Input.Content.NewProposal
                 && input.message() instanceof Message.ProposalMessage message
                 && !message.proposal().block().transactions().isEmpty()) {
             Round round = message.proposal().round();
             ValidatorIndex proposer = message.proposal().vote().validator();
             String slot = "validator " + proposer + " in round " + round;
-            boolean proven = message.entry().filter(entry -> entry.view().next().equals(round.view())).isPresent();
+            boolean proven = message.entry()
+                    .filter(entry -> entry.view().next().equals(round.view()))
+                    .isPresent();
             require(replica.leader(round).map(proposer::equals).orElse(proven), "a body of " + slot);
             require(bodies.merge(slot, 1, Integer::sum) <= BODIES_PER_ROUND, "too many bodies of " + slot);
         }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -128,6 +129,9 @@ final class QuorumMethods {
             @Doc("validators that are connected and do not vote, though others do")
             List<SilentValidator> notVoting,
 
+            @Doc("validators that send this node far more signatures than the chain needs")
+            List<FloodingValidator> flooding,
+
             @Doc("how far this machine's clock is ahead of most validators'")
             long clockAheadMillis,
 
@@ -148,6 +152,13 @@ final class QuorumMethods {
 
             @Doc("time since its last vote, or since this node expected the first")
             long silentMillis) {}
+
+    private record FloodingValidator(
+            Members.Validator member,
+            @Doc("the peer ids of its connected nodes") List<PeerId> peers,
+
+            @Doc("signatures in its recent messages, per second")
+            long signaturesPerSecond) {}
 
     private record BannedValidator(
             Members.Validator member,
@@ -224,12 +235,26 @@ final class QuorumMethods {
                         ? List.of()
                         : names.ownersOf(Stream.concat(connected.stream(), node.lackedKey().stream()), absent),
                 silent,
+                flooding(set, peers),
                 clocks.own().toMillis(),
                 wrong(set, clocks),
                 node.disk().problems().stream()
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
                 snapshot.syncTarget());
+    }
+
+    private List<FloodingValidator> flooding(ValidatorSet set, List<PeerSummary> peers) {
+        List<FloodingValidator> flooding = new ArrayList<>();
+        new TreeMap<>(node.flooding()).forEach((key, rate) -> {
+            List<PeerId> nodes = peers.stream()
+                    .filter(peer -> peer.key().equals(Optional.of(key)))
+                    .map(PeerSummary::id)
+                    .toList();
+            set.indexOf(key)
+                    .ifPresent(index -> flooding.add(new FloodingValidator(names.one(set, index), nodes, rate)));
+        });
+        return flooding;
     }
 
     private List<WrongClock> wrong(ValidatorSet set, LeaderClocks.Offsets clocks) {

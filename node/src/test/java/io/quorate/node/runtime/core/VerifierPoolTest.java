@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -74,7 +73,7 @@ class VerifierPoolTest {
     private final Inbox inbox = new Inbox();
     private final UnverifiedMemory memory = new UnverifiedMemory(1 << 20);
     private final VerifierPool verifierPool = new VerifierPool(
-            new Ingress(Verifier.of(GENESIS, new RecordingScheme(), new RecordingScheme()), key -> false, certified),
+            new Ingress(Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified),
             inbox,
             certified,
             peer -> peer.equals(EVE) ? Optional.of(Origin.UNKNOWN) : Optional.empty(),
@@ -92,48 +91,15 @@ class VerifierPoolTest {
     }
 
     /** Accepts every signature and records the verifying thread. */
-    private final class RecordingScheme implements SignatureScheme {
-        private final SignatureScheme real = SignatureSchemes.ed25519();
-
-        @Override
-        public String id() {
-            return real.id();
-        }
-
-        @Override
-        public int publicKeyLength() {
-            return real.publicKeyLength();
-        }
-
-        @Override
-        public int signatureLength() {
-            return real.signatureLength();
-        }
-
-        @Override
-        public int seedLength() {
-            return real.seedLength();
-        }
-
-        @Override
-        public boolean isCanonicalKey(PublicKey key) {
-            return real.isCanonicalKey(key);
-        }
-
-        @Override
-        public boolean verify(PublicKey key, byte[] message, Signature signature) {
+    private SignatureScheme recordingScheme() {
+        return new StubScheme(signature -> {
             verifyingThreads.add(Thread.currentThread());
             try {
                 return verificationGate.await(1, TimeUnit.MINUTES);
             } catch (InterruptedException e) {
                 return false;
             }
-        }
-
-        @Override
-        public Signer signer(byte[] seed) {
-            return real.signer(seed);
-        }
+        });
     }
 
     private static Message vote(long epoch, long view) {
@@ -233,8 +199,7 @@ class VerifierPoolTest {
     @Test
     void theTransactionsOfAMadeUpBlockAreNotCached() {
         SeenTransactions seen = new SeenTransactions(8);
-        Verifier verifier =
-                new Verifier(GENESIS.chain(), GENESIS.limits(), new RecordingScheme(), new RecordingScheme(), seen);
+        Verifier verifier = new Verifier(GENESIS.chain(), GENESIS.limits(), recordingScheme(), recordingScheme(), seen);
         Transaction transaction = transaction(100);
         BlockHeader header = header(1, transaction.size(), MerkleTree.root(List.of(transaction.bytes())));
 
@@ -248,10 +213,7 @@ class VerifierPoolTest {
     void aFloodOfRequestsLeavesTheMessagesOfTheNextEpochOnlyTheirReserve() {
         ByteBudget held = memory.of(Holder.NEXT_EPOCH);
         Ingress ingress = new Ingress(
-                Verifier.of(GENESIS, new RecordingScheme(), new RecordingScheme()),
-                key -> false,
-                certified,
-                held::resize);
+                Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified, held::resize);
         assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
 
         for (int i = 0; i < 20; i++) {

@@ -62,6 +62,12 @@ final class CommitCommand extends ClientCommand {
                         .put("commitment", file.commitment().toHex()));
     }
 
+    /** Nothing here proves that the kept ballot is not on the chain, and its salt exists nowhere else. */
+    private String setAside(Path directory, ChainId chain) {
+        return "rename " + BallotFile.file(directory, chain, ballot.decision(), ballot.instance())
+                + ", and keep it: a commitment cannot be revealed without its file";
+    }
+
     /** Stores the ballot before anything is sent, or returns the ballot of an earlier attempt. */
     private BallotFile storeOrFind(SecretBallot rules, ChainId chain, Path directory, String value) {
         Optional<BallotFile> earlier = BallotFile.find(directory, chain, ballot.decision(), ballot.instance());
@@ -70,7 +76,7 @@ final class CommitCommand extends ClientCommand {
                 throw OperatorException.failure(
                         "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision())
                                 + " with another value is kept already: a commitment is never changed. If it was never taken,"
-                                + " remove " + BallotFile.file(directory, chain, ballot.decision(), ballot.instance()));
+                                + " " + setAside(directory, chain));
             }
         }
         if (earlier.isPresent()) {
@@ -80,8 +86,7 @@ final class CommitCommand extends ClientCommand {
                         + SecretBallot.shown(rules.commitDeadline()) + " by this node, and at "
                         + SecretBallot.shown(earlier.get().commitDeadline())
                         + " by the kept ballot, and nothing was sent: one of the nodes that you asked is wrong, or"
-                        + " this chain was begun anew: then remove "
-                        + BallotFile.file(directory, chain, ballot.decision(), ballot.instance()));
+                        + " this chain was begun anew: then " + setAside(directory, chain));
             }
             return earlier.get();
         }

@@ -179,7 +179,7 @@ class VotingOverRpcTest {
             }
             assertThat(assertFailed(CommandResult.of((commit + there).split(" "))))
                     .contains("begun anew")
-                    .contains("remove " + kept);
+                    .contains("rename " + kept);
             Files.delete(kept);
             assertThat(CommandResult.of((commit + there).split(" ")).out()).contains("commitment 1 on \"again\"");
         }

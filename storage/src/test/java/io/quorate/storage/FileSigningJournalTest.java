@@ -194,7 +194,7 @@ class FileSigningJournalTest {
             disks.root.replace(JournalMarker.NAME, text.getBytes(StandardCharsets.UTF_8));
             assertThatThrownBy(disks::open)
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("/disk/journal.id does not name a journal");
+                    .hasMessageContaining("/disk/journal.id does not name a journal: keep the journal");
         }
     }
 
@@ -206,7 +206,7 @@ class FileSigningJournalTest {
         disks.files.replace(JournalFiles.CURRENT, other.bytes());
         assertThatThrownBy(disks::open)
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("it is not this base path's");
+                .hasMessageContainingAll("it is not this base path's", "Keep the journal").hasMessageNotContaining("away");
     }
 
     @Test

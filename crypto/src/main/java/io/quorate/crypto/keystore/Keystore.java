@@ -235,7 +235,7 @@ public final class Keystore {
 
     private static KeystoreException corrupted(Path path) {
         return new KeystoreException(
-                "the key file " + path + " is corrupted, or of a newer version: restore it from a copy");
+                "the key file " + path + " is corrupted, or of a newer version: set it aside, and restore it from a backup");
     }
 
     private static KeystoreException failed(String action, Path path, IOException cause) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class KeyCheck {
     /** What the operator of such a validator has to do. */
     public static final String ADVICE =
-            "restore the keystore from a backup made after the last key rotation; without one, leave and join again:"
+            "copy the keystore to a safe place, then restore it from a backup made after the last key rotation; without one, leave and join again:"
                     + " see docs/lost-key.md";
 
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");

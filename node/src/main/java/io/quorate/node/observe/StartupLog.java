@@ -55,7 +55,7 @@ public final class StartupLog {
                 .filter(address -> address.endsWith(own.text()))
                 .forEach(address -> LOG.info(
                         "bootnode {} has this node's own key and is not dialled: if this machine is a copy of that"
-                                + " one, give it an empty base path and keys of its own",
+                                + " one, give it a new base path and keys of its own",
                         address));
     }
 }

@@ -175,7 +175,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return new Refusal(
                 Refusal.Cause.OTHER,
                 "another process with the same node key is connected, at " + address
-                        + ": if both run, stop the copy, and give it an empty base path and keys of its own");
+                        + ": if both run, stop the copy, and give it a new base path and keys of its own");
     }
 
     PeerInfo info() {

@@ -42,6 +42,9 @@ class FaultsTest {
     /** How far block times are ahead of the simulated time, in milliseconds. */
     private final LongSummaryStatistics blockTimes = new LongSummaryStatistics();
 
+    /** The highest block that each node finalized before the network healed. */
+    private final TreeMap<Integer, Long> heights = new TreeMap<>();
+
     private RunResult run(int nodes, long views, Fault... faults) {
         return run(nodes, views, Conditions.healthy(Delays.LAN), faults);
     }
@@ -57,6 +60,20 @@ class FaultsTest {
                 new ClientLoad(false, 20, true),
                 views);
         RunResult runResult = Simulation.run(scenario, new RunObserver() {
+            private boolean healed;
+
+            @Override
+            public void healed(long now) {
+                healed = true;
+            }
+
+            @Override
+            public void finalized(long now, int machine, Round round, Block block) {
+                if (!healed) {
+                    heights.put(machine, block.height().number());
+                }
+            }
+
             @Override
             public void entered(long now, int machine, Round round, int leader) {
                 leaders.computeIfAbsent(round.epoch(), unknown -> new TreeSet<>())
@@ -182,6 +199,26 @@ class FaultsTest {
         RunResult runResult = run(4, 60, new Fault.DiskFull(300, 2, 100));
         assertThat(stops).containsExactly("2 stops: the disk is full; make room and start again");
         assertThat(runResult.lost()).isEmpty();
+    }
+
+    @Test
+    void aNodeGetsOldBlocksFromTheOnlyPeerThatCanReadThem() {
+        RunResult runResult = run(
+                4,
+                400,
+                new Fault.DamagedHistory(0, 0, 1),
+                new Fault.DamagedHistory(0, 1, 3),
+                new Fault.DiskLost(500, 2, 100));
+        assertThat(stops).containsExactly("2 loses its disk");
+        assertThat(heights.get(2)).isGreaterThan(runResult.heightAtHeal() - 5);
+    }
+
+    @Test
+    void aNodeWithAStalledDiskSendsNothingAndCatchesUpAfterwards() {
+        RunResult runResult = run(4, 300, new Fault.StalledDisk(300, 2_000, 2));
+        assertThat(sent.subSet(301L, 2_000L)).isEmpty();
+        assertThat(stops).isEmpty();
+        assertThat(heights.get(2)).isGreaterThan(runResult.heightAtHeal() - 5);
     }
 
     @Test

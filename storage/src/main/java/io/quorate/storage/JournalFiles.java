@@ -93,7 +93,10 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         }
         if (known.isPresent() && !known.get().equals(header.journal())) {
             throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "
-                    + marker.describe() + " names " + known.get() + ": either it is not this base path's, or that file is wrong. Keep the journal: if it is this validator's newest, write \"" + JournalMarker.PREFIX + header.journal() + "\" to that file; else put the right journal in its place");
+                    + marker.describe() + " names " + known.get()
+                    + ": either it is not this base path's, or that file is wrong. Keep the journal: if it is this validator's newest, write \""
+                    + JournalMarker.PREFIX + header.journal()
+                    + "\" to that file; else put the right journal in its place");
         }
         return header;
     }
@@ -153,7 +156,10 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         try {
             return marker.read();
         } catch (Damage e) {
-            throw new StorageException(marker.describe() + " " + e.getMessage() + ": keep the journal, remove only this file, and start again to learn what belongs in it", e);
+            throw new StorageException(
+                    marker.describe() + " " + e.getMessage()
+                            + ": keep the journal, remove only this file, and start again to learn what belongs in it",
+                    e);
         }
     }
 }

@@ -206,7 +206,8 @@ class FileSigningJournalTest {
         disks.files.replace(JournalFiles.CURRENT, other.bytes());
         assertThatThrownBy(disks::open)
                 .isInstanceOf(StorageException.class)
-                .hasMessageContainingAll("it is not this base path's", "Keep the journal").hasMessageNotContaining("away");
+                .hasMessageContainingAll("it is not this base path's", "Keep the journal")
+                .hasMessageNotContaining("away");
     }
 
     @Test

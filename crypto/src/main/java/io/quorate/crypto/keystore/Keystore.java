@@ -234,8 +234,8 @@ public final class Keystore {
     }
 
     private static KeystoreException corrupted(Path path) {
-        return new KeystoreException(
-                "the key file " + path + " is corrupted, or of a newer version: set it aside, and restore it from a backup");
+        return new KeystoreException("the key file " + path
+                + " is corrupted, or of a newer version: set it aside, and restore it from a backup");
     }
 
     private static KeystoreException failed(String action, Path path, IOException cause) {

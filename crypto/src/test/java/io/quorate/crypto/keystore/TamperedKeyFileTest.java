@@ -171,7 +171,8 @@ class TamperedKeyFileTest {
         assertThatThrownBy(() -> keystore.load("key", Optional.empty()))
                 .as(description)
                 .isInstanceOf(KeystoreException.class)
-                .hasMessage("the key file " + file() + " is corrupted, or of a newer version: set it aside, and restore it from a backup");
+                .hasMessage("the key file " + file()
+                        + " is corrupted, or of a newer version: set it aside, and restore it from a backup");
     }
 
     private Path file() {

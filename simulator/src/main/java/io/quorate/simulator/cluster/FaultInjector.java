@@ -80,6 +80,10 @@ final class FaultInjector {
         } else if (fault instanceof Fault.SlowDisk slow) {
             each(slow.node(), node -> node.setSyncTime(slow.syncMillis() * 1_000));
             at(slow.untilMillis(), () -> each(slow.node(), node -> node.setSyncTime(0)));
+        } else if (fault instanceof Fault.StalledDisk stalled) {
+            each(stalled.node(), node -> node.stallDisk(stalled.untilMillis() * 1_000));
+        } else if (fault instanceof Fault.DamagedHistory damaged) {
+            each(damaged.node(), node -> node.history().damage(damaged.every()));
         } else if (fault instanceof Fault.DiskFull full) {
             each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
         } else if (fault instanceof Fault.BitRot rot) {

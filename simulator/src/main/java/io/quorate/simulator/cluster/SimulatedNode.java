@@ -32,6 +32,7 @@ import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
 import io.quorate.simulator.byzantine.Liar;
+import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.time.SeededRandom;
@@ -59,6 +60,7 @@ final class SimulatedNode {
     private final SeededRandom random;
     private final MemoryDisk disk = new MemoryDisk();
     private final MemoryBlockStore store = new MemoryBlockStore(disk);
+    private final DamageableStore history = new DamageableStore(store);
     private final DeferredState deferredState;
     private final MemorySigningJournal journal;
     private final Clock clock;
@@ -230,6 +232,11 @@ final class SimulatedNode {
         return store;
     }
 
+    /** Its store as its replica reads it. */
+    DamageableStore history() {
+        return history;
+    }
+
     DeferredState deferredState() {
         return deferredState;
     }
@@ -292,7 +299,7 @@ final class SimulatedNode {
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 intake.start(incarnation > 1),
                 (timer, delay) -> after(clock.takes(delay), () -> fire(timer)),
-                store,
+                history,
                 journal,
                 application,
                 this::votingKeys,
@@ -406,13 +413,30 @@ final class SimulatedNode {
         disk.killAfter(crash.effects());
     }
 
-    /** Ends the faults of this node: a wrong clock, a slow or full disk, long steps and planned kills. */
+    /** Ends the faults of this node: a wrong clock, a bad disk, long steps and planned kills. */
     void endFaults() {
         clock.adjust();
         syncMicros = 0;
         inputs.endBusyTimes();
         killDuringStart = OptionalInt.empty();
         disk.recover();
+        history.repair();
+        endStall();
+    }
+
+    /** Blocks the replica until a time, or until the node is killed. */
+    void stallDisk(long untilMicros) {
+        if (isRunning()) {
+            inputs.block();
+            after(untilMicros - world.queue().now(), this::endStall);
+        }
+    }
+
+    private void endStall() {
+        if (inputs.isBlocked()) {
+            resendCheck.begin(world.queue().now());
+            step(inputs.unblock().toArray(Input[]::new));
+        }
     }
 
     /** Kills the node now. */
@@ -525,6 +549,9 @@ final class SimulatedNode {
         } catch (Killed killed) {
             stop(powerLoss ? "loses power" : "is killed");
         } catch (StorageException e) {
+            if (DamageableStore.isDamage(e)) {
+                throw new Violation(Invariant.RUNNING, "node " + number + " stopped because " + e.getMessage());
+            }
             if (!isRunning() && isHonest() && disk.isDamaged()) {
                 lost = true;
                 forgetLostProofs();
@@ -579,6 +606,10 @@ final class SimulatedNode {
     /** Runs one step: these inputs, then all waiting messages and timers, as the thread of a real node does. */
     void step(Input... first) {
         if (replica.isEmpty()) {
+            return;
+        }
+        if (inputs.isBlocked()) {
+            inputs.defer(List.of(first));
             return;
         }
         Replica running = replica.get();

@@ -20,6 +20,9 @@ final class StepInputs {
     private long busyMicros;
 
     private boolean wakeScheduled;
+    private boolean blocked;
+    /** The other inputs that came while the node was blocked. */
+    private final List<Input> deferred = new ArrayList<>();
 
     /** A verified message. */
     record Arrival(SimulatedNode from, Input.Received input) {}
@@ -61,8 +64,30 @@ final class StepInputs {
         return taken;
     }
 
+    /** The node takes no step until {@link #unblock}. */
+    void block() {
+        blocked = true;
+    }
+
+    boolean isBlocked() {
+        return blocked;
+    }
+
+    void defer(List<Input> inputs) {
+        deferred.addAll(inputs);
+    }
+
+    /** Returns the deferred inputs. */
+    List<Input> unblock() {
+        List<Input> taken = List.copyOf(deferred);
+        deferred.clear();
+        blocked = false;
+        return taken;
+    }
+
     /** Forgets everything, since the node stopped. */
     void clear() {
+        unblock();
         messages.clear();
         timers.clear();
         wakeScheduled = false;

@@ -131,6 +131,16 @@ public sealed interface Fault {
     /** Each sync of a node's disk takes a given time. */
     record SlowDisk(long fromMillis, long untilMillis, int node, long syncMillis) implements Lasting {}
 
+    /** A sync of a node's disk blocks until a time. Meanwhile the node sends nothing and takes no input, but stays connected. */
+    record StalledDisk(long fromMillis, long untilMillis, int node) implements Lasting {}
+
+    /**
+     * A node cannot read old blocks and finalizations, also after a restart, until the network heals. It must keep running.
+     *
+     * @param every the distance between two damaged heights; 1 for all
+     */
+    record DamagedHistory(long fromMillis, int node, int every) implements Lasting {}
+
     /** A node's disk is full: the node stops at its next write, and starts again once there is space. */
     record DiskFull(long atMillis, int node, long downMillis) implements Sudden {}
 

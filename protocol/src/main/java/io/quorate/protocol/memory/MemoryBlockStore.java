@@ -60,6 +60,7 @@ public final class MemoryBlockStore implements BlockStore {
     private Height oldest = Height.ZERO;
 
     private Consumer<Commit> listener = commit -> {};
+    private Consumer<Commit> writeListener = commit -> {};
 
     /** An empty store on a disk of its own. */
     public MemoryBlockStore() {
@@ -288,13 +289,21 @@ public final class MemoryBlockStore implements BlockStore {
 
     @Override
     public void commit(Commit commit) {
-        disk.write(() -> write(commit));
+        disk.write(() -> {
+            write(commit);
+            writeListener.accept(commit);
+        });
         listener.accept(commit);
     }
 
     /** Sets a listener that is called after each commit. */
     public void onCommit(Consumer<Commit> newListener) {
         listener = newListener;
+    }
+
+    /** Sets a listener that also sees a commit after which the node is killed at once. */
+    public void onWrite(Consumer<Commit> newListener) {
+        writeListener = newListener;
     }
 
     /** The keys of the state. */

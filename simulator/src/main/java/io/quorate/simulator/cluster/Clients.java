@@ -270,7 +270,7 @@ final class Clients {
     }
 
     /** A node that stops forgets its mempool, so its client submits the marker again. */
-    void stoppedForNewKey(SimulatedNode node) {
+    void resubmitMarker(SimulatedNode node) {
         Optional.ofNullable(markerOfNode.get(node.number()))
                 .filter(mark -> !world.checker().isFinal(mark.id()))
                 .ifPresent(mark -> retry(mark, node));

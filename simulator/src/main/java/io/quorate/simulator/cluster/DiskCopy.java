@@ -2,20 +2,26 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.SigningJournal.Entry;
+import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.types.Height;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A copy of a node's disk.
  *
  * @param told the height up to which the node had reported blocks to its clients by then
  */
-record DiskCopy(List<Entry> journal, List<Commit> blocks, Height told) {
+record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit> blocks, Height told) {
     static final DiskCopy EMPTY = new DiskCopy(List.of(), List.of(), Height.ZERO);
 
     DiskCopy {
         journal = List.copyOf(journal);
         blocks = List.copyOf(blocks);
+    }
+
+    DiskCopy(List<Entry> journal, List<Commit> blocks, Height told) {
+        this(journal, Optional.empty(), blocks, told);
     }
 
     /** Only the entries that {@code quorate key protection export} exports. */

@@ -92,6 +92,14 @@ final class FaultInjector {
             world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
         } else if (fault instanceof Fault.CheckpointRot rot) {
             each(rot.node(), node -> node.rotCheckpoint(Duration.ofMillis(rot.downMillis())));
+        } else if (fault instanceof Fault.SnapshotJoin join) {
+            each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
+        } else if (fault instanceof Fault.SyncCrash crash) {
+            each(crash.node(), node -> node.sync().ifPresent(sync -> sync.plan(crash)));
+        } else if (fault instanceof Fault.SnapshotServerFault faulty) {
+            each(
+                    faulty.node(),
+                    node -> node.sync().ifPresent(sync -> sync.server().behave(faulty.behavior())));
         } else if (fault instanceof Fault.DiskLost lost) {
             Duration down = Duration.ofMillis(lost.downMillis());
             each(lost.node(), node -> node.replaceDisk(down, "loses its disk", DiskCopy.EMPTY));

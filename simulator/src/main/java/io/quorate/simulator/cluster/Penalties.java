@@ -5,10 +5,10 @@ import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.validators.Slash;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.memory.MemoryBlockStore;
-import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,17 +16,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the penalties on one node's chain through the ledger's public queries. */
 final class Penalties {
     private final MemoryBlockStore store;
+    private final Function<Epoch, Optional<ValidatorSet>> sets;
     private Optional<BlockId> readAt = Optional.empty();
     private Set<Entry> entries = Collections.emptySet();
 
     private record Entry(PublicKey key, Slash.Reason reason, Epoch epoch, View view) {}
 
-    Penalties(MemoryBlockStore store) {
+    Penalties(MemoryBlockStore store, Function<Epoch, Optional<ValidatorSet>> sets) {
+        this.sets = sets;
         this.store = store;
     }
 
@@ -42,8 +45,7 @@ final class Penalties {
 
     /** Whether an offence is punished. */
     boolean has(Offence offence) {
-        Optional<PublicKey> key = store.epoch(offence.epoch())
-                .map(EpochStart::set)
+        Optional<PublicKey> key = sets.apply(offence.epoch())
                 .filter(set -> set.contains(offence.validator()))
                 .map(set -> set.get(offence.validator()).key());
         return key.filter(accused -> read().contains(entry(accused, offence))

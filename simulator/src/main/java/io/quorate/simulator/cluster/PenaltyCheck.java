@@ -2,6 +2,7 @@ package io.quorate.simulator.cluster;
 
 import io.quorate.ledger.validators.Slash;
 import io.quorate.protocol.evidence.Offence;
+import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.simulator.check.Invariant;
@@ -153,6 +154,7 @@ final class PenaltyCheck {
         }
         Epoch epoch = node.store()
                 .block(slash.height())
+                .or(() -> world.archive().at(slash.height()).map(Commit::block))
                 .orElseThrow()
                 .header()
                 .epoch()

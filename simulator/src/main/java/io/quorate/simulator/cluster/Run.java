@@ -36,6 +36,9 @@ public final class Run {
      */
     private static final long LEAST_CONVERGENCE_MICROS = 10 * SECOND_MICROS;
 
+    /** The same if a node may need a snapshot, and Byzantine servers let its timeouts run out. */
+    private static final long LEAST_SYNC_MICROS = 90 * SECOND_MICROS;
+
     private static final long FURTHER_IN_LARGE_CLUSTER = 5;
 
     private final World world;
@@ -135,11 +138,12 @@ public final class Run {
                 + (4 + viewsToGrow()) * further
                 + 6L * world.scenario().nodes()
                 + 40;
+        long least = world.scenario().pruning().isPresent() ? LEAST_SYNC_MICROS : LEAST_CONVERGENCE_MICROS;
         long healed = world.queue().now();
         while (!hasConverged(target, markers) && !world.hasSeenEnough()) {
             world.queue().step();
             long since = world.queue().now() - healed;
-            if ((world.statistics().views() > most && since > LEAST_CONVERGENCE_MICROS) || since > CONVERGENCE_MICROS) {
+            if ((world.statistics().views() > most && since > least) || since > CONVERGENCE_MICROS) {
                 throw new Violation(Invariant.LIVENESS, describeProgress(target, markers));
             }
         }
@@ -210,7 +214,9 @@ public final class Run {
     private void checkFinalState() {
         for (SimulatedNode node : world.honest()) {
             Head head = node.store().head().orElseThrow();
-            for (long height = 1; height <= head.block().height().number(); height++) {
+            for (long height = Math.max(1, node.store().oldest().number());
+                    height <= head.block().height().number();
+                    height++) {
                 BlockId id =
                         node.store().block(new Height(height)).map(Block::id).orElseThrow();
                 if (world.checker().finalBlock(height).filter(id::equals).isEmpty()

@@ -1,6 +1,7 @@
 package io.quorate.simulator.cluster;
 
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -62,6 +63,9 @@ public interface RunObserver {
 
     /** A machine has ended a step with a tick. The replica may only be read, and only during this call. */
     default void ticked(long now, int machine, Replica replica) {}
+
+    /** The status of a machine's snapshot sync changed. */
+    default void syncing(long now, int machine, SyncStatus status) {}
 
     /** A machine stopped. */
     default void stopped(long now, int machine, String why) {}

@@ -11,6 +11,8 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
@@ -66,13 +68,14 @@ final class SimulatedNode {
     private final Clock clock;
     private final Optional<ByzantineBehavior> byzantineBehavior;
     private final ResendCheck resendCheck;
-    private final Penalties penalties = new Penalties(store);
+    private final Penalties penalties = new Penalties(store, this::set);
     private final ExpectedEvidence expectedEvidence;
     private final Connections connections;
     private final ReplicaObserver replicaObserver;
     private final LostVotes lostVotes;
     private final StepInputs inputs;
     private final MessageIntake intake;
+    private final Optional<SimulatedSync> sync;
 
     private Signer signer;
     private boolean holdsLaterKey;
@@ -103,9 +106,7 @@ final class SimulatedNode {
                 : world.application().withholdingNothing();
         this.random = SeededRandom.of(seed, "machine " + number);
         this.deferredState = new DeferredState(disk, store, SeededRandom.of(seed, "checkpoints " + number));
-        if (adversaries.isEmpty()) {
-            store.onCommit(deferredState::committed);
-        }
+
         this.journal = new MemorySigningJournal(disk, 100 + 4 * world.scenario().nodes());
         this.clock = new Clock(world.genesis().time().millis());
         this.resendCheck = new ResendCheck(journal);
@@ -117,6 +118,16 @@ final class SimulatedNode {
         this.intake = new MessageIntake(world, this, connections, expectedEvidence, inputs);
         this.byzantineBehavior =
                 adversaries.isEmpty() ? Optional.empty() : Optional.of(new ByzantineBehavior(liar(), adversaries));
+        this.sync = world.scenario().pruning().map(settings -> new SimulatedSync(world, this, connections, settings));
+        store.onCommit(this::committed);
+        sync.ifPresent(any -> store.onWrite(world.archive()::add));
+    }
+
+    private void committed(Commit commit) {
+        sync.ifPresent(SimulatedSync::takeSnapshot);
+        if (isHonest()) {
+            deferredState.committed(commit);
+        }
     }
 
     private Liar liar() {
@@ -169,7 +180,12 @@ final class SimulatedNode {
 
     /** The validator set of an epoch, if that has begun on this node. */
     Optional<ValidatorSet> set(Epoch epoch) {
-        return store.epoch(epoch).map(BlockStore.EpochStart::set);
+        // A restored store lacks the epochs before its snapshot.
+        return store.epoch(epoch)
+                .map(BlockStore.EpochStart::set)
+                .or(() -> store.beginning()
+                        .filter(first -> epoch.isBefore(first.epoch().epoch()))
+                        .flatMap(first -> world.archive().set(epoch)));
     }
 
     /** Whether a vote is of its validator, with a key that it holds. */
@@ -201,6 +217,16 @@ final class SimulatedNode {
 
     boolean isRunning() {
         return replica.isPresent();
+    }
+
+    /** Whether its process runs, perhaps only to fetch a snapshot. */
+    boolean isOnline() {
+        return isRunning() || sync.filter(SimulatedSync::isRunning).isPresent();
+    }
+
+    /** Present if the scenario has pruning. */
+    Optional<SimulatedSync> sync() {
+        return sync;
     }
 
     /** Whether it still runs this replica. */
@@ -281,7 +307,7 @@ final class SimulatedNode {
     }
 
     void start() {
-        if (isRunning() || lost || halted) {
+        if (isOnline() || lost || halted) {
             return;
         }
         disk.recover();
@@ -292,12 +318,19 @@ final class SimulatedNode {
 
     private void open() {
         incarnation++;
+        Network network = intake.start(incarnation > 1);
+        sync.ifPresent(SimulatedSync::install);
+        if (sync.filter(SimulatedSync::bootstraps).isPresent()) {
+            sync.orElseThrow().start(network);
+            world.topology().connectAll(this);
+            return;
+        }
         if (isHonest()) {
             recoverState();
             newKey().ifPresent(this::signWith);
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
-                intake.start(incarnation > 1),
+                network,
                 (timer, delay) -> after(clock.takes(delay), () -> fire(timer)),
                 history,
                 journal,
@@ -325,6 +358,7 @@ final class SimulatedNode {
         }
         replica = Optional.of(started);
         intake.open(started);
+        sync.ifPresent(machines -> machines.start(network));
         world.report(observer -> observer.started(world.queue().now(), number));
         world.topology().connectAll(this);
         if (runs(started)) {
@@ -350,8 +384,15 @@ final class SimulatedNode {
                 height <= store.height().number();
                 height++) {
             Height kept = new Height(height);
-            world.checker()
-                    .kept(store.block(kept).orElseThrow(), store.receipts(kept).orElseThrow());
+            if (kept.isAfter(store.oldest())) {
+                world.checker()
+                        .kept(
+                                store.block(kept).orElseThrow(),
+                                store.receipts(kept).orElseThrow());
+            } else {
+                Commit commit = world.archive().at(kept).orElseThrow();
+                world.checker().kept(commit.block(), commit.receipts());
+            }
         }
     }
 
@@ -418,6 +459,7 @@ final class SimulatedNode {
         clock.adjust();
         syncMicros = 0;
         inputs.endBusyTimes();
+        sync.ifPresent(SimulatedSync::endFaults);
         killDuringStart = OptionalInt.empty();
         disk.recover();
         history.repair();
@@ -441,7 +483,7 @@ final class SimulatedNode {
 
     /** Kills the node now. */
     void kill(boolean withPower, Duration down, String why) {
-        if (isRunning()) {
+        if (isOnline()) {
             powerLoss = withPower;
             downMicros = down.toMillis() * 1_000;
             stop(why);
@@ -469,14 +511,19 @@ final class SimulatedNode {
 
     /** Copies the synced content of its disk. */
     DiskCopy copyDisk() {
-        return new DiskCopy(journal.entries(), store.copy(), world.checker().told(validator));
+        return new DiskCopy(
+                journal.entries(),
+                store.beginning(),
+                store.copy(),
+                world.checker().told(validator));
     }
 
     /** Stops the node if it runs, and replaces its disk. */
     void replaceDisk(Duration down, String why, DiskCopy other) {
         kill(true, down, why);
         journal.restore(other.journal());
-        store.restore(other.blocks());
+        store.restore(other.beginning(), other.blocks());
+        sync.ifPresent(SimulatedSync::replaceDisk);
         deferredState.replaceDisk();
         if (isHonest()) {
             lostVotes.diskReplaced();
@@ -521,6 +568,7 @@ final class SimulatedNode {
         if (powerLoss) {
             store.losePower(random.below(store.unsynced() + 1));
             deferredState.disk().losePower();
+            sync.ifPresent(SimulatedSync::losePower);
         }
         world.topology().disconnectAll(this);
         world.report(observer -> observer.stopped(world.queue().now(), number, why));
@@ -540,10 +588,12 @@ final class SimulatedNode {
         replica = Optional.empty();
         incarnation++;
         intake.clear();
+        sync.ifPresent(SimulatedSync::stop);
         inputs.clear();
     }
 
-    private void runGuarded(Runnable action) {
+    /** Runs code of the node, which stops if that is killed or fails. */
+    void runGuarded(Runnable action) {
         try {
             action.run();
         } catch (Killed killed) {
@@ -654,7 +704,7 @@ final class SimulatedNode {
             if (isReplaced()) {
                 after(0, () -> {
                     kill(false, KEY_CHANGE, "is stopped for its new key");
-                    world.clients().stoppedForNewKey(this);
+                    world.clients().resubmitMarker(this);
                 });
             }
         }
@@ -681,7 +731,7 @@ final class SimulatedNode {
     /** Connects to other nodes in one step. */
     void connect(List<SimulatedNode> others) {
         others.forEach(connections::add);
-        step(others.stream()
+        connectionsChanged(others.stream()
                 .map(other -> new Input.Connected(other.id, Optional.of(other.key())))
                 .toArray(Input[]::new));
     }
@@ -690,8 +740,13 @@ final class SimulatedNode {
         if (connections.has(other)) {
             connections.remove(other);
             intake.forget(other);
-            step(new Input.Disconnected(other.id));
+            connectionsChanged(new Input.Disconnected(other.id));
         }
+    }
+
+    private void connectionsChanged(Input... changes) {
+        sync.ifPresent(machines -> List.of(changes).forEach(machines::step));
+        step(changes);
     }
 
     /** Drops all connections without notifying the replica. */

@@ -44,14 +44,14 @@ final class Topology {
         allConnected = true;
         for (SimulatedNode one : nodes) {
             one.connect(nodes.stream()
-                    .filter(other -> other.isRunning() && mayConnect(one, other))
+                    .filter(other -> other.isOnline() && mayConnect(one, other))
                     .toList());
         }
     }
 
     /** Connects two nodes if both run and may connect to each other. */
     void connect(SimulatedNode one, SimulatedNode other) {
-        if (one.isRunning() && other.isRunning() && mayConnect(one, other)) {
+        if (one.isOnline() && other.isOnline() && mayConnect(one, other)) {
             if (!one.isConnected(other)) {
                 one.connect(List.of(other));
             }

@@ -62,6 +62,7 @@ final class World implements NodeRoles {
     private final Checker checker;
     private final Clients clients;
     private final ValidatorOperators operators;
+    private final ChainArchive archive = new ChainArchive();
     private final RunStatistics statistics = new RunStatistics();
     private final List<SimulatedNode> machines = new ArrayList<>();
     private final Topology topology = new Topology(machines);
@@ -171,6 +172,14 @@ final class World implements NodeRoles {
 
     Genesis genesis() {
         return keys.genesis();
+    }
+
+    SignatureScheme scheme() {
+        return scheme;
+    }
+
+    ChainArchive archive() {
+        return archive;
     }
 
     Verifier verifier() {
@@ -338,13 +347,14 @@ final class World implements NodeRoles {
     }
 
     /**
-     * Whether a message cannot be duplicated. Gossip duplicates messages through other nodes, but a request for blocks
+     * Whether a message cannot be duplicated. Gossip duplicates messages through other nodes, but a request for blocks or snapshots
      * gets a single response on one connection.
      */
     private static boolean isNeverDuplicated(Message message) {
         return message instanceof Message.BlockRequest
                 || message instanceof Message.RangeRequest
-                || message instanceof Message.BlockResponse;
+                || message instanceof Message.BlockResponse
+                || message instanceof Message.SnapshotMessage;
     }
 
     private void deliver(SimulatedNode from, SimulatedNode to, Message message) {

@@ -31,6 +31,6 @@ final class MessageSize {
             return ENVELOPE
                     + passed.transactions().stream().mapToInt(Transaction::size).sum();
         }
-        return ENVELOPE;
+        return ENVELOPE + (message instanceof Message.SnapshotMessage snapshot ? snapshot.content().length : 0);
     }
 }

@@ -161,6 +161,32 @@ public sealed interface Fault {
      */
     record CheckpointRot(long atMillis, int node, long downMillis) implements Sudden {}
 
+    /**
+     * Nodes run snapshot sync throughout, and prune from this time until the run ends. A scenario has at most one. Without it,
+     * the other faults of snapshots do nothing.
+     *
+     * @param kept number of newest blocks that a node keeps
+     * @param snapshotInterval number of heights between two snapshots
+     * @param archives the nodes that keep all blocks
+     * @param waitsForValidators whether a node keeps more blocks while a validator is not connected
+     */
+    record Pruning(long atMillis, int kept, int snapshotInterval, List<Integer> archives, boolean waitsForValidators)
+            implements Sudden {
+        /** Copies the list. */
+        public Pruning {
+            archives = List.copyOf(archives);
+        }
+    }
+
+    /** A node's database is deleted, and the node starts from a snapshot of its peers. It keeps its signing journal. */
+    record SnapshotJoin(long atMillis, int node, long downMillis) implements Sudden {}
+
+    /** A {@link Crash} whose calls are counted from the start of the node's next snapshot download. */
+    record SyncCrash(long atMillis, int node, int effects, boolean powerLoss, long downMillis) implements Sudden {}
+
+    /** A node serves snapshots badly: an honest one until the network heals, and never in a Byzantine way. */
+    record SnapshotServerFault(long atMillis, int node, ServerBehavior behavior) implements Sudden {}
+
     /** A node loses its disk with the chain and the signing journal. It starts again with only its keys. */
     record DiskLost(long atMillis, int node, long downMillis) implements Sudden {}
 

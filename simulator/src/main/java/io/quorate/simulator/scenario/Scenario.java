@@ -85,6 +85,14 @@ public record Scenario(
         return faulty.stream().filter(one -> one.node() == node).findFirst();
     }
 
+    /** How the nodes prune, if they do. */
+    public Optional<Fault.Pruning> pruning() {
+        return faults.stream()
+                .filter(Fault.Pruning.class::isInstance)
+                .map(Fault.Pruning.class::cast)
+                .findFirst();
+    }
+
     /** Number of parts that {@link #without} can leave out. */
     public int parts() {
         return faulty.size() + faults.size() + 3;

@@ -7,6 +7,7 @@ import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
+import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
@@ -25,6 +26,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -131,12 +133,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
             TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(LIFETIME));
             List.of(operations).forEach(builder::add);
             Transaction transaction = builder.sign(account);
-            if (!(node.submit(transaction, WAIT) instanceof Submission.Final answer)) {
-                throw OperatorException.failure("the node has not seen the transaction " + transaction.id()
-                        + " become final; it can do so until "
-                        + Instant.ofEpochMilli(transaction.expiry().millis())
-                        + ": see quorate diagnose, and quorate receipt --tx ID --expiry TIME");
-            }
+            Submission.Final answer = finalized(node, transaction);
             long height = answer.height().number();
             Receipt receipt = answer.receipt();
             if (verifier.isPresent()) {
@@ -153,6 +150,23 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
             }
             return new Done(transaction.id(), height, (Receipt.Ok) receipt);
         });
+    }
+
+    /** @throws OperatorException if no node reports the transaction's result; it says how to learn the status later */
+    private Submission.Final finalized(QuorateClient node, Transaction transaction)
+            throws RpcErrorException, InterruptedException {
+        String command = "quorate tx " + transaction.id() + " --expiry "
+                + Instant.ofEpochMilli(transaction.expiry().millis());
+        try {
+            Submission status = node.submit(transaction, WAIT);
+            if (status instanceof Submission.Final answer) {
+                return answer;
+            }
+            throw OperatorException.failure(TxCommand.describe(status) + "; see quorate diagnose, and " + command);
+        } catch (IOException e) {
+            throw OperatorException.failure(
+                    client.unreachable(e).getMessage() + "; before you repeat this, see " + command, e);
+        }
     }
 
     /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */

@@ -26,6 +26,7 @@ enum Command {
     GATE,
     KV,
     SEND,
+    TX,
     RECEIPT,
     VERIFY,
     VALIDATOR,
@@ -71,6 +72,7 @@ enum Command {
             case GATE -> new GateCommand(terminal);
             case KV -> new KvCommand(terminal);
             case SEND -> new SendCommand(terminal);
+            case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
             case VALIDATOR ->

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.config.OperatorException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -22,6 +23,9 @@ final class DecisionCommand extends ClientCommand {
             description = "Leave out the first N votes, commitments and electors: an answer lists 100 at most.")
     private int offset;
 
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
     DecisionCommand(Terminal terminal) {
         super(terminal);
     }
@@ -31,8 +35,12 @@ final class DecisionCommand extends ClientCommand {
         if (offset < 0) {
             throw OperatorException.usage("--offset " + offset + ": it is 0 or more");
         }
-        return client.call(
-                "system.get_state", CliJson.object().put("decision", topic).put("offset", offset));
+        JsonNode answer = consistency
+                .forRead(client)
+                .call(
+                        "system.get_state",
+                        CliJson.object().put("decision", topic).put("offset", offset));
+        return ConsistencyOptions.warnIfStale(answer, terminal);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.Electorate;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.methods.DecisionJson;
 import io.quorate.protocol.types.ChainReceipt;
@@ -30,6 +31,9 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
     /** Errors that the same question always gets: a wrong request, method or parameter, or a missing permission. */
     private static final List<Integer> LASTING = List.of(-32600, -32601, -32602, -32007);
 
+    /** More than the JSON of the most votes with the longest values. */
+    private static final long MAX_CHARACTERS = 64 << 20;
+
     private static final List<String> LISTS = List.of("votes", "commits", "electors");
 
     /** What a receipt of a decision does not show, because these are entries of their own. */
@@ -37,12 +41,13 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
 
     @Override
     public DecisionWait.Answer ask() throws InterruptedException {
+        RpcClient bounded = client.within(client.connection().timeout());
         try {
-            ObjectNode decision = whole();
+            ObjectNode decision = whole(bounded);
             if (!isClosed(decision)) {
                 return new DecisionWait.Waiting(Optional.of(decision), progress(decision));
             }
-            return receipted ? withReceipt(decision) : new DecisionWait.Closed(decision, Optional.empty());
+            return receipted ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
         } catch (RpcErrorException e) {
             if (LASTING.contains(e.code())) {
                 throw OperatorException.failure(String.valueOf(e.getMessage()), e);
@@ -50,18 +55,26 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
             boolean unopened = e.code() == NOT_FOUND;
             return new DecisionWait.Waiting(
                     Optional.empty(),
-                    unopened ? "nobody has opened " + Quoted.of(topic) + " yet" : String.valueOf(e.getMessage()));
+                    unopened ? "nobody has opened " + Quoted.of(topic) + " yet" : RpcClient.describe(e));
         } catch (IOException e) {
             return new DecisionWait.Waiting(
                     Optional.empty(), String.valueOf(client.unreachable(e).getMessage()));
         }
     }
 
-    /** The decision with all its votes, which may take several calls. */
-    private ObjectNode whole() throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode decision = page(0);
-        while (decision.hasNonNull("nextOffset")) {
-            ObjectNode next = page(decision.path("nextOffset").asLong());
+    /** The decision; with all its votes if it is closed, as only then pages of different snapshots fit together. */
+    private ObjectNode whole(RpcClient bounded) throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode decision = page(bounded, 0);
+        long read = 0;
+        long characters = 0;
+        while (isClosed(decision) && decision.hasNonNull("nextOffset")) {
+            long from = decision.path("nextOffset").asLong();
+            if (from <= read || from > Electorate.MAX_SIZE || characters > MAX_CHARACTERS) {
+                throw new IOException("its list of votes has no end");
+            }
+            read = from;
+            ObjectNode next = page(bounded, from);
+            characters += next.toString().length();
             for (String name : LISTS) {
                 if (decision.get(name) instanceof ArrayNode list) {
                     next.path(name).forEach(list::add);
@@ -73,9 +86,10 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
         return decision;
     }
 
-    private ObjectNode page(long offset) throws RpcErrorException, IOException, InterruptedException {
+    private ObjectNode page(RpcClient bounded, long offset)
+            throws RpcErrorException, IOException, InterruptedException {
         ObjectNode parameters = CliJson.object().put("decision", topic).put("offset", offset);
-        if (client.tryCall("system.get_state", parameters).get("decision") instanceof ObjectNode decision) {
+        if (bounded.tryCall("system.get_state", parameters).get("decision") instanceof ObjectNode decision) {
             return decision;
         }
         throw new IOException("the answer has no decision");
@@ -93,10 +107,10 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
     }
 
     /** Takes what the receipt shows from the receipt, and only the rest from the node's answer. */
-    private DecisionWait.Answer withReceipt(ObjectNode told)
+    private DecisionWait.Answer withReceipt(RpcClient bounded, ObjectNode told)
             throws RpcErrorException, IOException, InterruptedException {
         ChainReceipt receipt =
-                new QuorateClient(client.connection()).receipt(new About.Decision(topic), Optional.empty());
+                new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
         verifier.ifPresent(genesis -> {
             var unused = AccountClient.requireProven(receipt, "the decision " + Quoted.of(topic), genesis);
         });

@@ -38,6 +38,7 @@ final class GateCommand implements Callable<Integer> {
     private static final int REJECTED = 1;
     private static final int TIMED_OUT = 3;
     private static final int FAILED = 4;
+    private static final Duration LAST_QUESTION = Duration.ofSeconds(1);
 
     private final Terminal terminal;
 
@@ -72,6 +73,9 @@ final class GateCommand implements Callable<Integer> {
     @Mixin
     private final ClientOptions node = new ClientOptions();
 
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
     GateCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -90,7 +94,7 @@ final class GateCommand implements Callable<Integer> {
         Optional<Duration> limit = timeout.map(
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
         Optional<OfflineVerifier> verifier = chain.map(Chains::load).map(OfflineVerifier::new);
-        DecisionProbe probe = new DecisionProbe(node.client(), topic, file.isPresent() || chain.isPresent(), verifier);
+        DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent() || chain.isPresent(), verifier);
         DecisionWait wait = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress);
         DecisionWait.Outcome outcome = wait.until(limit);
 
@@ -111,6 +115,14 @@ final class GateCommand implements Callable<Integer> {
             return TIMED_OUT;
         }
         return approved ? 0 : REJECTED;
+    }
+
+    /** No node can keep the command beyond its timeout, apart from the time for the last question. */
+    private RpcClient client(Optional<Duration> limit) {
+        RpcClient client = consistency.forPolling(node.client());
+        return limit.filter(time -> !time.isZero())
+                .map(time -> client.within(time.plus(LAST_QUESTION)))
+                .orElse(client);
     }
 
     /** Messages go to standard error, because scripts read standard output. */

@@ -31,9 +31,16 @@ final class KvCommand {
             name = "get",
             header = "Print the value of a key.",
             footer = {"", "Example:", "  quorate kv get colour"})
-    int get(@Mixin ClientOptions node, @Parameters(paramLabel = "KEY", description = "The key.") String key)
+    int get(
+            @Mixin ClientOptions node,
+            @Mixin ConsistencyOptions consistency,
+            @Parameters(paramLabel = "KEY", description = "The key.") String key)
             throws InterruptedException {
-        JsonNode result = node.client().call("kv.get", CliJson.object().put("key", key));
+        JsonNode result = ConsistencyOptions.warnIfStale(
+                consistency
+                        .forRead(node.client())
+                        .call("kv.get", CliJson.object().put("key", key)),
+                terminal);
         if (!node.printed(result, terminal)) {
             terminal.show(result.hasNonNull("value") ? text(result, "value") : "0x" + text(result, "valueHex"));
         }

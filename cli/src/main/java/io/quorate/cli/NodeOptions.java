@@ -1,7 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.client.text.Durations;
+import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -14,7 +17,7 @@ final class NodeOptions {
             paramLabel = "URL",
             defaultValue = RpcClient.DEFAULT_URL,
             description = "The node's RPC. Default: ${DEFAULT-VALUE}. With several (URL,URL) the next one is asked when"
-                    + " one does not answer.")
+                    + " one is unreachable or stale.")
     private List<String> urls = List.of(RpcClient.DEFAULT_URL);
 
     @Option(
@@ -24,7 +27,18 @@ final class NodeOptions {
                     + " yours left here.")
     private Optional<Path> tokenFile = Optional.empty();
 
+    @Option(
+            names = "--rpc-timeout",
+            paramLabel = "TIME",
+            defaultValue = RpcClient.DEFAULT_TIMEOUT,
+            description = "Maximum time for one read or write, at all nodes together. Default: ${DEFAULT-VALUE}.")
+    private String timeout = RpcClient.DEFAULT_TIMEOUT;
+
     RpcClient client() {
-        return RpcClient.at(urls, tokenFile.map(TokenFile::read));
+        Duration limit = OperatorException.check("--rpc-timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
+        if (limit.isZero()) {
+            throw OperatorException.usage("--rpc-timeout " + timeout + ": give a time above zero, such as 5s");
+        }
+        return RpcClient.at(urls, tokenFile.map(TokenFile::read), limit);
     }
 }

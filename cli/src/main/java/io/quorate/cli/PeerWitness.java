@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;
@@ -59,7 +60,7 @@ final class PeerWitness implements Witness {
      * @throws OperatorException if the node does not answer, or is of another chain
      */
     PeerWitness(RpcClient client, ChainId chain) {
-        this.client = client;
+        this.client = client.with(Consistency.STALE); // a forked chain has usually halted
         JsonNode summary =
                 ask("system.get_state", CliJson.object().put("limit", 0)).orElseGet(CliJson::object);
         if (!summary.path("summary").path("chainId").asText().equals(chain.toString())) {

@@ -58,6 +58,9 @@ final class ReceiptCommand implements Callable<Integer> {
     @Mixin
     private final NodeOptions node = new NodeOptions();
 
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
     ReceiptCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -105,7 +108,7 @@ final class ReceiptCommand implements Callable<Integer> {
             }
         }
 
-        private static BlockTime time(String text) {
+        static BlockTime time(String text) {
             try {
                 return new BlockTime(
                         text.chars().allMatch(Character::isDigit)
@@ -125,8 +128,9 @@ final class ReceiptCommand implements Callable<Integer> {
         }
         Optional<Pin> pin = trusted.map(VerifyCommand::pin);
         About about = subject.about();
-        ChainReceipt receipt =
-                node.client().typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
+        ChainReceipt receipt = consistency
+                .forRead(node.client())
+                .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         byte[] bytes = protobuf ? StoredForms.encode(receipt) : ReceiptJson.write(receipt);
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));

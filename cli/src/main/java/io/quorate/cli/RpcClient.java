@@ -2,9 +2,11 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
+import io.quorate.client.text.Durations;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import java.io.EOFException;
@@ -20,13 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Calls a node's JSON-RPC, or that of the next when it does not answer. Reports every failure as an OperatorException. Thread-safe. */
+/** Calls a node's JSON-RPC, or that of the next when it cannot serve. Reports every failure as an OperatorException. Thread-safe. */
 record RpcClient(RpcConnection connection) {
     /** A node's default address. */
     static final String DEFAULT_URL = "http://127.0.0.1:9944";
 
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    static final String DEFAULT_TIMEOUT = "20s";
 
     /**
      * Creates a client for the node at this URL.
@@ -42,13 +44,23 @@ record RpcClient(RpcConnection connection) {
      * operator.
      */
     static RpcClient at(String url, Optional<String> token) {
-        return at(List.of(url), token);
+        return at(List.of(url), token, Durations.parse(DEFAULT_TIMEOUT));
     }
 
-    /** Creates a client that goes on with the next node when one does not answer. */
-    static RpcClient at(List<String> urls, Optional<String> token) {
+    /** Creates a client that goes on with the next node when one is unreachable or stale. */
+    static RpcClient at(List<String> urls, Optional<String> token, Duration timeout) {
         return new RpcClient(
-                new RpcConnection(urls.stream().map(url -> node(url, token)).toList(), TIMEOUT));
+                new RpcConnection(urls.stream().map(url -> node(url, token)).toList(), timeout));
+    }
+
+    /** A view whose reads have this consistency. */
+    RpcClient with(Consistency level) {
+        return new RpcClient(connection.with(level));
+    }
+
+    /** A view whose calls all end within this time from now. */
+    RpcClient within(Duration time) {
+        return new RpcClient(connection.within(time));
     }
 
     private static RpcConnection.Node node(String url, Optional<String> token) {
@@ -72,19 +84,22 @@ record RpcClient(RpcConnection connection) {
     }
 
     /**
-     * Makes a call through the typed client.
+     * Makes calls through the typed client, all within one timeout.
      *
      * @param what name of the call, for error messages
      * @throws OperatorException if the call fails
      */
     <T> T typed(String what, Call<T> call) throws InterruptedException {
+        return typed(what, Duration.ZERO, call);
+    }
+
+    /** The same, with the time for which the user has asked to wait on top of the timeout. */
+    <T> T typed(String what, Duration wait, Call<T> call) throws InterruptedException {
         try {
-            return call.of(new QuorateClient(connection));
+            return call.of(
+                    new QuorateClient(connection.within(connection.timeout().plus(wait))));
         } catch (RpcErrorException e) {
-            // Starts with the ledger's own code if there is one, because the documentation lists those.
-            String code = e.data("code").map(word -> word + ": ").orElse("");
-            // No command calls tx.wait, which the node advises.
-            String line = code + String.valueOf(e.getMessage()).replace("ask tx.wait", "see quorate diagnose");
+            String line = describe(e);
             throw OperatorException.failure(line.startsWith(what + " ") ? line : what + ": " + line, e);
         } catch (IOException e) {
             throw unreachable(e);
@@ -107,6 +122,23 @@ record RpcClient(RpcConnection connection) {
     /** Makes a call. Reports errors of the RPC and of the connection separately. */
     JsonNode tryCall(String method, ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
         return connection.call(method, parameters, Duration.ZERO);
+    }
+
+    /** A node's error, with its advice in the words of the command line. */
+    static String describe(RpcErrorException e) {
+        // Starts with the ledger's own code if there is one, because the documentation lists those.
+        return e.data("code").map(word -> word + ": ").orElse("")
+                + String.valueOf(e.getMessage())
+                        .replace(
+                                "ask tx.wait",
+                                "see quorate diagnose, and quorate tx "
+                                        + e.data("txId").orElse("ID")
+                                        + e.data("expiryMillis")
+                                                .map(time -> " --expiry " + time)
+                                                .orElse(""))
+                        .replace(
+                                "read with consistency \"stale\"",
+                                "see quorate diagnose; commands that only read take --consistency stale");
     }
 
     /** The error message for a call without an answer. */

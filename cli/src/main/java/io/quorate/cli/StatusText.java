@@ -27,7 +27,9 @@ record StatusText(String url, JsonNode all) {
         JsonNode summary = all.path("summary");
         List<String> lines = new ArrayList<>();
         lines.add("node        " + self(state, all.path("health")) + signing() + " at " + url);
-        lines.add("chain       " + text(summary, "chain") + ", id " + shortened(text(summary, "chainId")));
+        if (!summary.isMissingNode()) {
+            lines.add("chain       " + text(summary, "chain") + ", id " + shortened(text(summary, "chainId")));
+        }
         lines.add("height      " + text(state, "finalizedHeight") + " final"
                 + (state.hasNonNull("syncTarget")
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
@@ -41,10 +43,13 @@ record StatusText(String url, JsonNode all) {
         }
         lines.add("mempool     " + text(state, "pendingTransactions") + " transactions, " + text(state, "pendingBytes")
                 + " bytes");
-        lines.add("ledger      " + text(summary, "instances") + " instances, "
-                + text(summary, "decided") + " of "
-                + text(summary, "decisions")
-                + " decisions decided, " + text(summary, "keys") + " keys");
+        lines.add(
+                summary.isMissingNode()
+                        ? "ledger      cannot be read now: see quorate diagnose"
+                        : "ledger      " + text(summary, "instances") + " instances, "
+                                + text(summary, "decided") + " of "
+                                + text(summary, "decisions")
+                                + " decisions decided, " + text(summary, "keys") + " keys");
         addValidators(lines);
         addPeers(lines);
         return lines;

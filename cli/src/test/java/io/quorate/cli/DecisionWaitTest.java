@@ -9,6 +9,7 @@ import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Waits for a decision of a node that fails and recovers, in virtual time. Each pause brings the node's next state. */
 class DecisionWaitTest {
@@ -154,5 +156,24 @@ class DecisionWaitTest {
         assertThatThrownBy(() -> await(Duration.ofHours(2)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("decision: too long");
+    }
+
+    @Test
+    @Timeout(120)
+    void anEndlessListOfVotesDoesNotKeepTheGate() throws Exception {
+        answer = "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"votes\":[],\"nextOffset\":1}}}";
+
+        assertThat(await(Duration.ZERO).reason()).contains("has no end");
+    }
+
+    @Test
+    @Timeout(120)
+    void aNodeThatNeverAnswersDoesNotKeepTheGateBeyondItsTimeout() throws Exception {
+        try (ServerSocket deaf = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            String line =
+                    "gate a --expect b --timeout 1s --rpc-timeout 1h --rpc http://127.0.0.1:" + deaf.getLocalPort();
+
+            assertThat(CommandResult.of(line.split(" ")).status()).isEqualTo(3);
+        }
     }
 }

@@ -92,6 +92,10 @@ final class HttpEndpoint {
         this.maxBytes = maxBytes;
     }
 
+    URI url() {
+        return url;
+    }
+
     /**
      * Sends a request and reads its answer.
      *
@@ -100,6 +104,9 @@ final class HttpEndpoint {
      * @throws HttpTimeoutException if the answer is not complete in time
      */
     Answer post(byte[] json, Duration limit) throws IOException, InterruptedException {
+        if (limit.isZero()) {
+            throw new HttpConnectTimeoutException("no time is left");
+        }
         Connection connection = openOrIdle();
         boolean kept = false;
         try {
@@ -108,7 +115,10 @@ final class HttpEndpoint {
             kept = exchange.keepAlive() && idle.offerFirst(new Idle(connection, System.nanoTime()));
             return exchange.answer();
         } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no complete answer in time");
+            connection.socket().close(); // first, so that it cannot connect after the check
+            throw connection.socket().isConnected()
+                    ? new HttpTimeoutException("no complete answer in time")
+                    : new HttpConnectTimeoutException("no connection in time");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NoHttpResponseException) {
                 throw new EOFException("the connection was closed without an answer");

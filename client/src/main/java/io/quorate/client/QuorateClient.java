@@ -3,7 +3,7 @@ package io.quorate.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.Ledger;
+import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.ChainReceipt;
@@ -54,11 +54,8 @@ public record QuorateClient(RpcConnection connection) {
      */
     private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);
 
-    private static final int NOT_FINAL_IN_TIME = -32002;
-    private static final int NOT_FOUND = -32003;
-
     /**
-     * Creates a client for the node at a URL. If it does not answer, the client goes on with the next of {@code others}:
+     * Creates a client for the node at a URL. If it is unreachable or stale, the client goes on with the next of {@code others}:
      * see {@link RpcConnection}.
      *
      * @throws IllegalArgumentException if one is not an HTTP URL
@@ -70,9 +67,35 @@ public record QuorateClient(RpcConnection connection) {
         return new QuorateClient(new RpcConnection(nodes, TIMEOUT));
     }
 
+    /** A view of this client whose reads have another consistency. */
+    public QuorateClient with(Consistency level) {
+        return new QuorateClient(connection.with(level));
+    }
+
+    /** Reads a key of the key-value store. */
+    public Reading get(String key) throws RpcErrorException, IOException, InterruptedException {
+        try {
+            JsonNode answer = call("kv.get", RpcConnection.parameters().put("key", key));
+            return reading(Optional.of(Bytes.of(HexFormat.of().parseHex(text(answer, "valueHex")))), answer);
+        } catch (IllegalArgumentException e) {
+            throw malformed("valueHex");
+        } catch (RpcErrorException e) {
+            if (e.code() == RpcErrorException.NOT_FOUND) {
+                return reading(Optional.empty(), e.details());
+            }
+            throw e;
+        }
+    }
+
+    private static Reading reading(Optional<Bytes> value, JsonNode answer) throws IOException {
+        JsonNode asOf = answer.path("asOf");
+        return new Reading(value, new Height(count(asOf, "height")), new BlockTime(count(asOf, "timeMillis")));
+    }
+
     /** The id of the node's chain, as reported by the node. Compute it from the genesis file if you have that. */
     public ChainId chain() throws RpcErrorException, IOException, InterruptedException {
-        JsonNode state = call("system.get_state", RpcConnection.parameters().put("limit", 0));
+        JsonNode state = with(Consistency.STALE)
+                .call("system.get_state", RpcConnection.parameters().put("limit", 0));
         return new ChainId(hash(state.path("summary"), "chainId"));
     }
 
@@ -100,7 +123,7 @@ public record QuorateClient(RpcConnection connection) {
      * after an outage.
      */
     public BlockTime expiry(Duration lifetime) throws RpcErrorException, IOException, InterruptedException {
-        return BlockTime.max(time(), clock()).plus(lifetime);
+        return BlockTime.max(with(Consistency.STALE).time(), clock()).plus(lifetime);
     }
 
     private static BlockTime clock() {
@@ -118,54 +141,31 @@ public record QuorateClient(RpcConnection connection) {
         ObjectNode parameters = RpcConnection.parameters()
                 .put("transaction", HexFormat.of().formatHex(transaction.bytes()))
                 .put("waitMillis", wait.toMillis());
-        TransactionId id = transaction.id();
-        JsonNode answer;
-        try {
-            answer = connection.call("tx.submit", parameters, wait);
-        } catch (RpcErrorException e) {
-            // It has executed already, if it was submitted before.
-            if (e.data("code").filter(Ledger.ALREADY_KNOWN::equals).isPresent()) {
-                return await(id, wait);
-            }
-            throw e;
-        }
-        requireId(id, answer);
-        return answer.hasNonNull("receipt") ? finalSubmission(id, answer) : new Submission.Pending(id);
+        return submission(transaction.id(), connection.call("tx.submit", parameters, wait));
     }
 
     /**
-     * Waits until a transaction is final. Use it after {@link Submission.Pending}, as often as needed. The transaction
-     * may have been submitted by another client or to another node.
+     * The status of a transaction, after waiting for it if it may still execute. Use it after {@link Submission.Pending},
+     * as often as needed. The transaction may have been submitted by another client or to another node.
      *
      * @param wait maximum time to wait, up to a minute; zero does not wait
-     * @return pending if the transaction is not final in time, or unknown to the node
      */
-    public Submission await(TransactionId id, Duration wait)
+    public Submission await(Transaction transaction, Duration wait)
+            throws RpcErrorException, IOException, InterruptedException {
+        return await(transaction.id(), Optional.of(transaction.expiry()), wait);
+    }
+
+    /**
+     * Like {@link #await(Transaction, Duration)}, by the transaction's id.
+     *
+     * @param expiry the transaction's exact expiry. Without it, one that the node does not find may be {@link Submission.Unknown}
+     */
+    public Submission await(TransactionId id, Optional<BlockTime> expiry, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
         ObjectNode parameters =
                 RpcConnection.parameters().put("id", id.toString()).put("timeoutMillis", wait.toMillis());
-        try {
-            return finalSubmission(id, connection.call("tx.wait", parameters, wait));
-        } catch (RpcErrorException e) {
-            if (e.code() == NOT_FINAL_IN_TIME) {
-                return new Submission.Pending(id);
-            }
-            throw e;
-        }
-    }
-
-    /** The outcome of a transaction, if it is final according to the node. */
-    public Optional<Submission.Final> find(TransactionId id)
-            throws RpcErrorException, IOException, InterruptedException {
-        try {
-            JsonNode answer = call("tx.get", RpcConnection.parameters().put("id", id.toString()));
-            return Optional.of(finalSubmission(id, answer));
-        } catch (RpcErrorException e) {
-            if (e.code() == NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        expiry.ifPresent(time -> parameters.put("expiryMillis", time.millis()));
+        return submission(id, connection.call("tx.wait", parameters, wait));
     }
 
     /**
@@ -195,6 +195,7 @@ public record QuorateClient(RpcConnection connection) {
         if (!about.fits(receipt.claim())) {
             throw new IOException("the node's receipt is about something else");
         }
+        connection.observe(receipt.proven().height());
         return receipt;
     }
 
@@ -203,9 +204,18 @@ public record QuorateClient(RpcConnection connection) {
         return connection.call(method, parameters, Duration.ZERO);
     }
 
-    private static Submission.Final finalSubmission(TransactionId id, JsonNode answer) throws IOException {
+    private static Submission submission(TransactionId id, JsonNode answer) throws IOException {
         requireId(id, answer);
-        return new Submission.Final(id, new Height(count(answer, "height")), receipt(id, answer.path("receipt")));
+        if (answer.has("receipt")) {
+            return new Submission.Final(id, new Height(count(answer, "height")), receipt(id, answer.path("receipt")));
+        }
+        return switch (text(answer, "status")) {
+            case "EXECUTED" -> new Submission.Pruned(id);
+            case "PENDING" -> new Submission.Pending(id);
+            case "EXPIRED" -> new Submission.Expired(id);
+            case "UNKNOWN" -> new Submission.Unknown(id);
+            default -> throw malformed("status");
+        };
     }
 
     private static void requireId(TransactionId id, JsonNode answer) throws IOException {

@@ -1,50 +1,35 @@
 package io.quorate.client;
 
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.protocol.types.Height;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpConnectTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 
 /**
  * A JSON-RPC 2.0 connection over HTTP to one node at a time. Answers are not verified. Java's settings for proxies are ignored. An answer longer than {@link
  * #MAX_ANSWER_BYTES} fails. Thread-safe.
  *
- * <p>With several nodes, calls go to the first until it does not answer, and then to the next. A call is repeated there
- * only if this cannot change anything twice: if nothing was sent, or if the method only reads or submits a transaction
- * that the client signed, which executes at most once. Any other call may have taken effect, so it fails.
+ * <p>A read includes all that this connection has written or read, at whichever node. With several nodes, a call goes
+ * on to the next if one is unreachable, stale or overloaded, unless this could change something twice. One timeout
+ * covers all of it. See docs/consistency.md.
  */
 public final class RpcConnection {
     /** Maximum length of an answer, in bytes: the longest receipt in JSON, with its envelope. */
     public static final int MAX_ANSWER_BYTES = ReceiptJson.MAX_BYTES + 64 * 1024;
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
-                    .maxNestingDepth(64)
-                    .maxTokenCount(ReceiptJson.MAX_TOKENS)
-                    .maxStringLength(MAX_ANSWER_BYTES)
-                    .build()))
-            .build();
+    /** Longer timeouts count as this one, so that nanoseconds do not overflow. */
+    private static final Duration FOREVER = Duration.ofDays(36_500);
 
-    private final List<Node> nodes;
-    private final List<HttpEndpoint> endpoints;
+    private final Session session;
     private final Duration timeout;
-    /** Index of the node that calls go to. */
-    private final AtomicInteger current = new AtomicInteger();
-
-    /** Methods of which a node signs or does nothing itself. */
-    private static final Pattern REPEATABLE =
-            Pattern.compile("(tx|chain|consensus|rpc)\\..*|system\\.get_state|kv\\.(get|prove)|net\\.peers");
+    private final Consistency consistency;
+    /** The {@link System#nanoTime} at which all calls end. */
+    private final long deadline;
 
     /**
      * A node to call.
@@ -82,18 +67,55 @@ public final class RpcConnection {
     /**
      * Creates a connection to the first of these nodes that answers. Sends nothing yet.
      *
-     * @param timeout maximum time for an answer of each node, in addition to the wait time of a call
+     * @param timeout maximum time for a call at all nodes together, in addition to the wait time of a call
      * @throws IllegalArgumentException if there is no node
      */
     public RpcConnection(List<Node> nodes, Duration timeout) {
-        if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("a connection needs a node");
-        }
-        this.nodes = List.copyOf(nodes);
+        this(new Session(nodes), min(timeout, FOREVER), Consistency.BOUNDED, System.nanoTime() + FOREVER.toNanos());
+    }
+
+    private RpcConnection(Session session, Duration timeout, Consistency consistency, long deadline) {
+        this.session = session;
         this.timeout = timeout;
-        this.endpoints = nodes.stream()
-                .map(node -> new HttpEndpoint(node.url(), node.token(), MAX_ANSWER_BYTES))
-                .toList();
+        this.consistency = consistency;
+        this.deadline = deadline;
+    }
+
+    /** A view of this connection whose reads have another consistency. Both share their sockets and their {@link #height}. */
+    public RpcConnection with(Consistency level) {
+        return new RpcConnection(session, timeout, level, deadline);
+    }
+
+    /** A view of this connection whose calls all end within this time from now, however many they are. */
+    public RpcConnection within(Duration time) {
+        return new RpcConnection(
+                session,
+                timeout,
+                consistency,
+                System.nanoTime() + min(time, remaining()).toNanos());
+    }
+
+    /** Maximum time for a call, in addition to its wait time. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /** The greatest height of this connection's writes and reads, as the nodes reported it. */
+    public Height height() {
+        return new Height(session.height());
+    }
+
+    /** Makes later reads include this block, such as the {@link #height} of another process. Stale reads ignore it. */
+    public void observe(Height height) {
+        session.observe(height.number());
+    }
+
+    private Duration remaining() {
+        return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+    }
+
+    private static Duration min(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 
     private static URI uri(String url) {
@@ -110,17 +132,17 @@ public final class RpcConnection {
 
     /** The URL of the node that calls go to. */
     public URI url() {
-        return nodes.get(current.get()).url();
+        return session.inTurn().get(0).url();
     }
 
     /** The URLs of all nodes. */
     public List<URI> urls() {
-        return nodes.stream().map(Node::url).toList();
+        return session.urls();
     }
 
     /** A new, empty object for the parameters of a call. */
     public static ObjectNode parameters() {
-        return MAPPER.createObjectNode();
+        return FailoverCall.object();
     }
 
     /**
@@ -128,60 +150,12 @@ public final class RpcConnection {
      *
      * @param wait how long the call asks the node to wait; added to the timeout
      * @throws RpcErrorException if the node answers with an error
-     * @throws IOException if there is no JSON-RPC answer in time; with the failures of earlier nodes as suppressed ones
+     * @throws IOException if there is no JSON-RPC answer in time; a write may have taken effect. The failures of other nodes
+     *     are suppressed ones
      */
     public JsonNode call(String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {
-        List<IOException> failures = new ArrayList<>();
-        while (true) {
-            int index = current.get();
-            try {
-                return call(endpoints.get(index), method, parameters, wait);
-            } catch (IOException e) {
-                failures.forEach(e::addSuppressed);
-                boolean repeatable = REPEATABLE.matcher(method).matches() || isUnsent(e);
-                if (!repeatable || failures.size() + 1 == nodes.size()) {
-                    throw e;
-                }
-                failures.add(e);
-                // Not if another thread has moved on already.
-                current.compareAndSet(index, (index + 1) % nodes.size());
-            }
-        }
-    }
-
-    /** Whether there was no connection, so that the node can't have received the call. */
-    private static boolean isUnsent(IOException e) {
-        return e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
-    }
-
-    private JsonNode call(HttpEndpoint node, String method, ObjectNode parameters, Duration wait)
-            throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode call = MAPPER.createObjectNode()
-                .put("jsonrpc", "2.0")
-                .put("id", 1)
-                .put("method", method)
-                .set("params", parameters);
-        HttpEndpoint.Answer response = node.post(MAPPER.writeValueAsBytes(call), timeout.plus(wait));
-        JsonNode answer = parse(response.status(), response.body());
-        JsonNode error = answer.path("error");
-        if (error.isObject()) {
-            throw new RpcErrorException(
-                    error.path("code").asInt(), error.path("message").asText("an unknown error"), error.path("data"));
-        }
-        return answer.path("result");
-    }
-
-    private static JsonNode parse(int status, byte[] body) throws IOException {
-        try {
-            JsonNode answer = UntrustedJson.read(MAPPER, body);
-            if (answer.isObject()) {
-                return answer;
-            }
-        } catch (IOException e) {
-            // reported below with the received text
-        }
-        String text = new String(body, StandardCharsets.UTF_8).strip();
-        throw new IOException("HTTP status " + status + (text.isEmpty() || text.length() > 200 ? "" : ": " + text));
+        return new FailoverCall(session, consistency, method, parameters, min(timeout.plus(wait), remaining()), wait)
+                .run();
     }
 }

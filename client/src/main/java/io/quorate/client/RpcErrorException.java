@@ -2,9 +2,24 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
+import java.util.Set;
 
 /** The node answered a call with an error. */
 public final class RpcErrorException extends Exception {
+    /** The code of a node whose state is not as recent as a read requires. */
+    public static final int STALE = -32012;
+
+    static final int NOT_FOUND = -32003;
+    private static final int INTERNAL_ERROR = -32603;
+    private static final int TRANSACTION_REFUSED = -32001;
+    private static final int OVERLOADED = -32005;
+    private static final int NO_INSTANCE_KEY = -32006;
+    private static final int STORAGE_FAILED = -32011;
+
+    /** Reasons for refusing a transaction that lie in the node. */
+    private static final Set<String> NODE_REFUSALS =
+            Set.of("LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED");
+
     private final int code;
     private final transient JsonNode data;
 
@@ -22,5 +37,27 @@ public final class RpcErrorException extends Exception {
     /** A field of the error's data, such as {@code code} or {@code txId}, as text. */
     public Optional<String> data(String member) {
         return data.hasNonNull(member) ? Optional.of(data.get(member).asText()) : Optional.empty();
+    }
+
+    JsonNode details() {
+        return data;
+    }
+
+    /** Whether another node may give a better answer. */
+    boolean isNodeSpecific() {
+        return switch (code) {
+            case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;
+            case TRANSACTION_REFUSED ->
+                data("code").filter(NODE_REFUSALS::contains).isPresent();
+            case NOT_FOUND -> data.has("txId"); // its block may be pruned here
+            default -> false;
+        };
+    }
+
+    /** Whether the node says that it has sent no transaction. */
+    boolean hadNoEffect() {
+        return code == TRANSACTION_REFUSED
+                || code == NO_INSTANCE_KEY
+                || (code == OVERLOADED && !data.has("txId") && !data.has("txIds"));
     }
 }

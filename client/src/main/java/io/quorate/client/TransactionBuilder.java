@@ -34,7 +34,7 @@ public final class TransactionBuilder {
         this.expiry = expiry;
     }
 
-    /** Adds an operation. A transaction has 1 to 256. */
+    /** Adds an operation. A transaction has at most 256; one without any changes nothing. */
     public TransactionBuilder add(Operation operation) {
         operations.add(operation.encode());
         return this;
@@ -43,7 +43,7 @@ public final class TransactionBuilder {
     /**
      * Builds the transaction and signs it with the sender's key, which is of Ed25519 or of the chain's scheme.
      *
-     * @throws IllegalArgumentException if there is no operation, or the operations do not fit into a transaction
+     * @throws IllegalArgumentException if the operations do not fit into a transaction
      */
     public Transaction sign(Signer sender) {
         byte[] random = new byte[Transaction.SALT_BYTES];

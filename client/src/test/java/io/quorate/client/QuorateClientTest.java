@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +88,7 @@ class QuorateClientTest {
         });
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.submit");
         assertThat(calls.get(0).path("params").path("waitMillis").asInt()).isEqualTo(3_000);
-        answers("{\"id\":\"" + transaction.id() + "\"}");
+        answers("{\"id\":\"" + transaction.id() + "\",\"status\":\"PENDING\"}");
         assertThat(client().submit(transaction, Duration.ZERO)).isEqualTo(new Submission.Pending(transaction.id()));
     }
 
@@ -99,16 +98,16 @@ class QuorateClientTest {
         answers("{\"id\":\"" + id + "\",\"height\":9,\"receipt\":"
                 + "{\"ok\":false,\"operation\":1,\"code\":\"NOT_FOUND\",\"details\":\"02\"}}");
 
-        assertThat(client().await(id, Duration.ofSeconds(20)))
+        assertThat(client().await(id, Optional.empty(), Duration.ofSeconds(20)))
                 .isEqualTo(new Submission.Final(
                         id, new Height(9), new Receipt.Failed(id, 1, "NOT_FOUND", new byte[] {2})));
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.wait");
         assertThat(calls.get(0).path("params").path("id").asText()).isEqualTo(id.toString());
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":{\"code\":-32002,\"message\":\"not final in time\"}}";
-        assertThat(client().await(id, Duration.ZERO)).isEqualTo(new Submission.Pending(id));
+        answers("{\"id\":\"" + id + "\",\"status\":\"PENDING\"}");
+        assertThat(client().await(id, Optional.empty(), Duration.ZERO)).isEqualTo(new Submission.Pending(id));
         body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":{\"code\":-32001,\"message\":\"overloaded\"}}";
-        assertThatThrownBy(() -> client().await(id, Duration.ZERO))
+        assertThatThrownBy(() -> client().await(id, Optional.empty(), Duration.ZERO))
                 .isInstanceOf(RpcErrorException.class)
                 .hasMessage("overloaded");
     }
@@ -121,10 +120,7 @@ class QuorateClientTest {
             assertThatThrownBy(() -> client().submit(transaction(), Duration.ZERO))
                     .as(answer)
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> client().await(transaction().id(), Duration.ZERO))
-                    .as(answer)
-                    .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> client().find(transaction().id()))
+            assertThatThrownBy(() -> client().await(transaction(), Duration.ZERO))
                     .as(answer)
                     .isInstanceOf(IOException.class);
         }
@@ -141,7 +137,9 @@ class QuorateClientTest {
                 "{\"ok\":false,\"operation\":0,\"code\":7,\"message\":\"b\"}",
                 "{\"ok\":true,\"results\":[\"xy\"]}")) {
             answers("{\"id\":\"" + id + "\",\"height\":7,\"receipt\":" + receipt + "}");
-            assertThatThrownBy(() -> client().find(id)).as(receipt).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> client().await(id, Optional.empty(), Duration.ZERO))
+                    .as(receipt)
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -209,8 +207,6 @@ class QuorateClientTest {
                     assertThat(error.data("code")).contains("MEMPOOL_FULL");
                     assertThat(error.data("txId")).isEmpty();
                 });
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":{\"code\":-32003,\"message\":\"no such\"}}";
-        assertThat(client().find(transaction().id())).isEmpty();
     }
 
     @Test
@@ -236,7 +232,7 @@ class QuorateClientTest {
             answers(strange);
             assertThatThrownBy(() -> client().time()).as(strange).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> client().chain()).as(strange).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> client().find(transaction().id()))
+            assertThatThrownBy(() -> client().await(transaction(), Duration.ZERO))
                     .as(strange)
                     .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> client().receipt(new About.Key("k"), Optional.empty()))
@@ -268,78 +264,6 @@ class QuorateClientTest {
             assertThatThrownBy(() -> QuorateClient.at(bad)).as(bad).isInstanceOf(IllegalArgumentException.class);
         }
         assertThat(QuorateClient.at("http://127.0.0.1:1").connection().url()).hasToString("http://127.0.0.1:1/");
-    }
-
-    /** A server that reads requests and closes the connection without an answer. Returns what it received. */
-    private static List<JsonNode> dropping(HttpServer server) {
-        List<JsonNode> received = new CopyOnWriteArrayList<>();
-        server.createContext("/", exchange -> {
-            received.add(JSON.readTree(exchange.getRequestBody()));
-            exchange.close();
-        });
-        server.start();
-        return received;
-    }
-
-    private static String urlOf(HttpServer server) {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
-    }
-
-    @Test
-    void theSameTransactionGoesToTheNextNodeWhenOneDoesNotAnswer() throws Exception {
-        HttpServer broken = server();
-        List<JsonNode> received = dropping(broken);
-        Transaction transaction = transaction();
-        answers("{\"id\":\"" + transaction.id() + "\"}");
-        QuorateClient client = QuorateClient.at("http://127.0.0.1:1", urlOf(broken), urlOf(node));
-
-        Submission submission = client.submit(transaction, Duration.ZERO);
-        Submission again = client.submit(transaction, Duration.ZERO);
-
-        broken.stop(0);
-        assertThat(submission)
-                .isEqualTo(new Submission.Pending(transaction.id()))
-                .isEqualTo(again);
-        assertThat(received).as("the client stays with the node that answers").hasSize(1);
-        assertThat(calls).hasSize(2).containsOnly(received.get(0));
-        assertThat(client.connection().url()).hasToString(urlOf(node) + "/");
-    }
-
-    @Test
-    void aCallThatTheNodeSignsIsNotRepeatedOnceItWasSent() throws Exception {
-        HttpServer broken = server();
-        List<JsonNode> received = dropping(broken);
-        answers("7");
-        RpcConnection connection = QuorateClient.at("http://127.0.0.1:1", urlOf(broken), urlOf(node))
-                .connection();
-
-        for (String method : List.of("kv.put", "system.quorum.vote", "system.register", "net.ban")) {
-            assertThatThrownBy(() -> connection.call(method, RpcConnection.parameters(), Duration.ZERO))
-                    .as(method)
-                    .isInstanceOf(IOException.class);
-        }
-
-        assertThat(received)
-                .as("nothing was sent to the first, so the second was tried")
-                .hasSize(4);
-        assertThat(calls).isEmpty();
-        assertThat(connection
-                        .call("kv.get", RpcConnection.parameters(), Duration.ZERO)
-                        .asInt())
-                .isEqualTo(7);
-        broken.stop(0);
-    }
-
-    @Test
-    void aTransactionThatHasExecutedAlreadyIsAwaited() throws Exception {
-        Transaction transaction = transaction();
-        body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"error\":{\"code\":-32001,\"message\":\"known\",\"data\":{\"code\":"
-                + "\"ALREADY_KNOWN\"}}}";
-
-        assertThatThrownBy(() -> client().submit(transaction, Duration.ofSeconds(1)))
-                .isInstanceOf(RpcErrorException.class);
-
-        assertThat(calls).extracting(call -> call.path("method").asText()).containsExactly("tx.submit", "tx.wait");
     }
 
     @Test

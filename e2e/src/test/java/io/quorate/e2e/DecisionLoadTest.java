@@ -183,10 +183,6 @@ class DecisionLoadTest {
         while (true) {
             QuorateClient node = nodes.get(random.nextInt(nodes.size()));
             try {
-                Optional<Submission.Final> known = node.find(transaction.id());
-                if (known.isPresent()) {
-                    return known.get();
-                }
                 if (node.submit(transaction, Duration.ofSeconds(10)) instanceof Submission.Final done) {
                     return done;
                 }
@@ -242,7 +238,7 @@ class DecisionLoadTest {
         void assertEqual(Rpc node) throws InterruptedException {
             for (Map.Entry<String, List<Cast>> expected : votes.entrySet()) {
                 String topic = expected.getKey();
-                JsonNode decision = node.result("system.get_state", Map.of("decision", topic))
+                JsonNode decision = node.result("system.get_state", Map.of("decision", topic, "consistency", "stale"))
                         .path("decision");
                 List<Cast> found = new ArrayList<>();
                 decision.path("votes")

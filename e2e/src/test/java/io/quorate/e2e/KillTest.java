@@ -192,7 +192,11 @@ class KillTest {
         List<String> keys = List.copyOf(acknowledged.keySet());
         List<JsonNode> found = testNetwork
                 .client(member)
-                .results("kv.get", keys.stream().map(key -> Map.of("key", key)).toList());
+                .results(
+                        "kv.get",
+                        keys.stream()
+                                .map(key -> Map.of("key", key, "consistency", "stale"))
+                                .toList());
         for (int i = 0; i < keys.size(); i++) {
             assertThat(found.get(i).path("value").asText())
                     .as("seed %s: %s of %s", SEED, keys.get(i), member.name())

@@ -377,15 +377,13 @@ class LedgerTableTest {
             Transaction once = ledger().transaction(sender, operations);
             JsonNode first = alice().result("tx.submit", LedgerByCurl.submission(once));
 
-            // Sent again, it is refused as known or answered with the same receipt. It never executes twice.
-            JsonNode again = alice().answer("tx.submit", LedgerByCurl.submission(once));
-            if (again.has("error")) {
-                assertThat(again.path("error").path("data").path("code").asText())
-                        .isEqualTo("ALREADY_KNOWN");
-            } else {
-                assertThat(again.path("result")).isEqualTo(first);
-            }
-            assertThat(refusal(ledger().transaction(sender, new BlockTime(now.millis() - 1), operations)))
+            // Sent again, it is answered with the same receipt. It never executes twice.
+            assertThat(alice().result("tx.submit", LedgerByCurl.submission(once)))
+                    .isEqualTo(first);
+            Transaction late = ledger().transaction(sender, new BlockTime(now.millis() - 1), operations);
+            assertThat(alice().result("tx.submit", LedgerByCurl.submission(late))
+                            .path("status")
+                            .asText())
                     .isEqualTo("EXPIRED");
             assertThat(refusal(ledger().transaction(sender, now.plus(Duration.ofHours(2)), operations)))
                     .isEqualTo("EXPIRY_TOO_FAR");
@@ -406,7 +404,7 @@ class LedgerTableTest {
         }
 
         @Test
-        void oneTo256Operations() throws Exception {
+        void upTo256Operations() throws Exception {
             Signer sender = ledger().newAccount();
             String key = ledger().name("key");
             List<Operation> most = new ArrayList<>();
@@ -416,9 +414,7 @@ class LedgerTableTest {
 
             assertThat(ledger().succeed(sender, most)).hasSize(256);
 
-            Map<String, Object> none = with("transaction", "00".repeat(154));
-            assertThat(alice().error("tx.submit", none).path("message").asText())
-                    .contains("1 to 256");
+            assertThat(ledger().succeed(sender, List.<Operation>of())).isEmpty();
         }
     }
 
@@ -894,8 +890,8 @@ class LedgerTableTest {
             assertThat(pending.path("id").asText()).isEqualTo(id);
             assertThat(waited.path("receipt").path("ok").asBoolean()).isTrue();
             assertThat(got).isEqualTo(waited);
-            JsonNode unknown = alice().error("tx.get", with("id", "00".repeat(32)));
-            assertThat(unknown.path("code").asInt()).isEqualTo(-32003);
+            JsonNode unknown = alice().result("tx.get", with("id", "00".repeat(32)));
+            assertThat(unknown.path("status").asText()).isEqualTo("UNKNOWN");
         }
 
         private SparseMerkleProof proofIn(JsonNode proof) {

@@ -184,9 +184,9 @@ class LyingNodeTest {
 
     @Test
     void anAnswerWithoutAReceiptMeansNotFinal() {
-        liar().change("tx.submit", result -> result.retain("id"));
+        liar().change("tx.submit", result -> result.retain("id").put("status", "PENDING"));
 
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("has not seen the transaction");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("PENDING", "quorate tx ");
     }
 
     @Test
@@ -456,12 +456,12 @@ class LyingNodeTest {
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
                 .isInstanceOf(Outcome.Refused.class);
 
-        liar().change("tx.get", result -> result.put("id", "66".repeat(32)));
-        assertThatThrownBy(() -> client.find(transaction.id()))
+        liar().change("tx.wait", result -> result.put("id", "66".repeat(32)));
+        assertThatThrownBy(() -> client.await(transaction, Duration.ZERO))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("another transaction");
         liar().change("tx.wait", result -> result.put("height", -1));
-        assertThatThrownBy(() -> client.await(transaction.id(), Duration.ZERO)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> client.await(transaction, Duration.ZERO)).isInstanceOf(IOException.class);
         liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
         assertThatThrownBy(() -> client.expiry(Duration.ofMinutes(2)))
                 .isInstanceOf(IOException.class)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +63,12 @@ final class BatchAnswers {
         }
         JsonNode receipt = result.path("receipt");
         if (receipt.isMissingNode() && result.path("id").isTextual()) {
-            return new TransactionOutcome.Failed(ErrorCode.NOT_FINAL_IN_TIME.name());
+            return new TransactionOutcome.Failed(
+                    switch (result.path("status").asText()) {
+                        case "EXECUTED" -> Ledger.ALREADY_KNOWN;
+                        case "EXPIRED", "UNKNOWN" -> Ledger.EXPIRED;
+                        default -> ErrorCode.NOT_FINAL_IN_TIME.name();
+                    });
         }
         if (!receipt.path("ok").isBoolean()) {
             return new TransactionOutcome.Failed(FailureKinds.MALFORMED);

@@ -27,7 +27,7 @@ final class ChainProbe {
     static CompletableFuture<Found> ask(HttpPool httpPool) {
         CompletableFuture<Found> found = new CompletableFuture<>();
         Calls calls = new Calls(CALL_CHARACTERS)
-                .call("system.get_state", "{\"limit\":0}")
+                .call("system.get_state", "{\"limit\":0,\"consistency\":\"stale\"}")
                 .call("chain.head", "{}");
         httpPool.post(calls.body(), TIMEOUT.toNanos(), reply -> {
             if (reply instanceof Reply.Body body) {

@@ -45,6 +45,29 @@ public final class TransactionWindow {
         return state.get(knownKey(id)).isPresent();
     }
 
+    /** Whether the state still lists every executed transaction that has this expiry. */
+    public static boolean covers(ReadableState state, BlockTime expiry) {
+        return !Periods.of(state).isLate(expiry);
+    }
+
+    /**
+     * Whether the state lists a transaction that {@link #knows} has forgotten. Reads the ids of up to an hour, the newest
+     * first, which takes seconds on a busy chain.
+     */
+    public static boolean listsExpired(ReadableState state, TransactionId id) {
+        Bounds bounds = Bounds.of(state);
+        for (long number = bounds.known - 1; number >= bounds.first; number--) {
+            RecordReader leaf = leaf(state, number);
+            leaf.number();
+            while (leaf.remaining() > 0) {
+                if (leaf.hash().equals(id.hash())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Removes expired ids and adds the transactions of a block. */
     public static void advance(Overlay overlay, BlockTime time, List<Transaction> transactions) {
         Bounds before = Bounds.of(overlay);

@@ -2,6 +2,7 @@ package io.quorate.node.observe;
 
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.time.Duration;
@@ -100,6 +101,14 @@ public final class StallDetector {
     /** Whether new blocks become final. Unlike {@link #reason}, this is false while the node catches up on old ones. */
     public boolean isFinalizing() {
         return progress == Progress.FINALIZING;
+    }
+
+    /** Whether a node that follows a live chain would have a newer final block than this one by now. Thread-safe. */
+    public synchronized boolean isOutdated(BlockHeader newest) {
+        long ageMillis = chainClock.getAsLong() - newest.time().millis();
+        // The monotonic clock decides if block time is ahead of this machine's.
+        return TimeUnit.MILLISECONDS.toNanos(ageMillis) > limitNanos
+                || (newest.height().number() == height && nanoClock.getAsLong() - movedNanos > limitNanos);
     }
 
     /** Checks for progress: once a second, and before each answer about health, which must not be stale. Thread-safe. */

@@ -41,7 +41,9 @@ public enum ErrorCode {
     /** This connection, or the node, has reached its maximum number of subscriptions. */
     TOO_MANY_SUBSCRIPTIONS(-32010, "as many subscriptions as one connection, or the node, may have"),
     /** A disk operation failed; the message says what to do. */
-    STORAGE_FAILED(-32011, "the disk did not do what was asked; the message says what to do");
+    STORAGE_FAILED(-32011, "the disk did not do what was asked; the message says what to do"),
+    /** The node lacks a state that is as recent as the read requires. Another node may have one. */
+    STALE(-32012, "the node's state is not as recent as the read requires; ask another node");
 
     private final int number;
     private final String meaning;

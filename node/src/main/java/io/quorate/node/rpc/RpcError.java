@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The error that a failed call returns to its caller.
  *
- * @param data details under stable names; the values are strings or numbers
+ * @param data details under stable names; the values are strings, numbers or JSON
  */
 public record RpcError(ErrorCode code, String message, Map<String, Object> data) {
     /** An error without {@code data}. */

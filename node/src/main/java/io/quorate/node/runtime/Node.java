@@ -19,6 +19,7 @@ import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
@@ -209,6 +210,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public Progress progress() {
         return parts.stallDetector.progress();
+    }
+
+    @Override
+    public boolean isOutdated(BlockHeader newest) {
+        return parts.stallDetector.isOutdated(newest);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
@@ -143,6 +144,9 @@ public interface NodeService {
 
     /** Whether new blocks become final, as far as this node sees. */
     Progress progress();
+
+    /** Whether a node that follows a live chain would have a newer final block than this one by now. */
+    boolean isOutdated(BlockHeader newest);
 
     /** The number by which the shares of other machines are divided now: above 1 while the node sheds load. Cheap. */
     default int shedding() {

@@ -34,6 +34,7 @@ import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
 import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
@@ -202,6 +203,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public Progress progress() {
         return Progress.STOPPED;
+    }
+
+    @Override
+    public boolean isOutdated(BlockHeader newest) {
+        return true;
     }
 
     @Override

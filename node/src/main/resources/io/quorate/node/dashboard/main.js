@@ -181,13 +181,13 @@ every(500, async () => {
   if (!decisionsStale && performance.now() - decisionsAt < SLOW_MILLIS) return;
   decisionsStale = false;
   decisionsAt = performance.now();
-  const { summary } = await connection.call('system.get_state', { limit: DECISIONS });
+  const { summary } = await connection.call('system.get_state', { limit: DECISIONS, consistency: 'stale' });
   chain = summary.chain;
   const wholes = await Promise.all(summary.latestDecisions.map(async (line) => {
     const known = decisions.get(line.topic);
     const same = known && known.status === line.status && known.voteCount === line.voteCount;
     if (same && line.status !== 'OPEN' && known.closedHeight !== undefined) return known;
-    return (await connection.call('system.get_state', { decision: line.topic, limit: 0 })).decision;
+    return (await connection.call('system.get_state', { decision: line.topic, limit: 0, consistency: 'stale' })).decision;
   }));
   decisions = new Map(wholes.map((decision) => [decision.topic, decision]));
   showDecisions(wholes, { opened: summary.decisions, decided: summary.decided });

@@ -379,4 +379,19 @@ class StallDetectorTest {
 
         assertThat(reasonAmong(7)).startsWith("no block became final for 43 s");
     }
+
+    @Test
+    void aBlockIsOutdatedByItsAgeOrByStayingTheNewest() {
+        ReplicaSnapshot snapshot = at(5, VOTES, Optional.empty());
+        detector.check(snapshot, List.of());
+        ageMillis = 10_000;
+        assertThat(detector.isOutdated(snapshot.head())).isFalse();
+        ageMillis++;
+        assertThat(detector.isOutdated(snapshot.head())).isTrue();
+
+        ageMillis = -3_600_000;
+        nanos += TimeUnit.SECONDS.toNanos(11);
+        assertThat(detector.isOutdated(snapshot.head())).isTrue();
+        assertThat(detector.isOutdated(at(6, VOTES, Optional.empty()).head())).isFalse();
+    }
 }

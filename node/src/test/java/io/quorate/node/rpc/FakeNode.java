@@ -109,6 +109,7 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
+    private Optional<Height> synced = Optional.empty();
     private NodeSigning signing = NodeSigning.SIGNING;
     private Optional<String> unhealthy = Optional.empty();
     private final Map<PublicKey, Duration> silence = new TreeMap<>();
@@ -422,7 +423,22 @@ public final class FakeNode implements NodeService, BlockStore {
 
     @Override
     public synchronized Height durable() {
-        return new Height(chain.size() - 1);
+        return synced.orElseGet(() -> blocks().head().orElseThrow().block().height());
+    }
+
+    /** Later blocks are readable, but not durable until {@link #resumeDisk}. */
+    synchronized void blockDisk() {
+        synced = Optional.of(durable());
+    }
+
+    synchronized void resumeDisk() {
+        synced = Optional.empty();
+        listeners.forEach(Runnable::run);
+    }
+
+    @Override
+    public synchronized boolean isOutdated(BlockHeader newest) {
+        return unhealthy.isPresent();
     }
 
     @Override
@@ -610,7 +626,8 @@ public final class FakeNode implements NodeService, BlockStore {
     public synchronized Optional<Location> locate(TransactionId id) {
         for (Block block : chain) {
             for (int i = 0; i < block.transactions().size(); i++) {
-                if (block.transactions().get(i).id().equals(id)) {
+                if (block.height().number() >= oldest
+                        && block.transactions().get(i).id().equals(id)) {
                     return Optional.of(new Location(block.height(), i));
                 }
             }

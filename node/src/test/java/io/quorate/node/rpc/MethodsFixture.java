@@ -16,12 +16,16 @@ final class MethodsFixture {
     private MethodsFixture() {}
 
     static List<RpcMethod> of(NodeService node, Path directory, Workers workers) {
+        return of(node, directory, workers, RpcHarness.defaults());
+    }
+
+    static List<RpcMethod> of(NodeService node, Path directory, Workers workers, RpcConfig config) {
         InstanceKeys keys = new InstanceKeys(
                 Keystore.open(directory.resolve("fixture")),
                 Optional.empty(),
                 DevelopmentKeys.ALICE.account().signer(),
                 SignatureSchemes.ed25519(),
                 10);
-        return Methods.of(node, keys, workers, RpcHarness.defaults(), Clocks.system());
+        return Methods.of(node, keys, workers, config, Clocks.system());
     }
 }

@@ -28,7 +28,7 @@ class ReceiptLimitTest {
         CountDownLatch release = new CountDownLatch(1);
         BlockStore slow = (BlockStore) Proxy.newProxyInstance(
                 BlockStore.class.getClassLoader(), new Class<?>[] {BlockStore.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("snapshot")) {
+                    if (method.getName().startsWith("finalization")) {
                         started.countDown();
                         release.await();
                     }

@@ -212,9 +212,8 @@ class RpcMethodsTest {
     void aTransactionSignedByTheClientBecomesFinal() {
         Transaction transaction = transaction("mine");
         String id = transaction.id().toString();
-        assertThat(rpc.error("tx.get", "['" + id + "']").get("code").intValue()).isEqualTo(-32003);
-        assertThat(rpc.error("tx.wait", "['" + id + "', 1]").at("/data/txId").textValue())
-                .isEqualTo(id);
+        assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").textValue())
+                .isEqualTo("UNKNOWN");
         assertThat(rpc.result("tx.submit", "['" + hex(transaction) + "']")
                         .get("id")
                         .textValue())
@@ -227,9 +226,7 @@ class RpcMethodsTest {
                     .as("a final transaction is returned even with timeout 0")
                     .isEqualTo(waited);
         }
-        JsonNode refused = rpc.error("tx.submit", "['" + hex(transaction) + "']");
-        assertThat(refused.get("code").intValue()).isEqualTo(-32001);
-        assertThat(refused.at("/data/code").textValue()).isEqualTo("ALREADY_KNOWN");
+        assertThat(rpc.result("tx.submit", "['" + hex(transaction) + "']")).isEqualTo(waited);
     }
 
     @Test
@@ -248,10 +245,12 @@ class RpcMethodsTest {
         rpc.node.behave(transaction -> new FakeNode.Fate.Silence());
         Transaction transaction = transaction("mine");
         JsonNode pending = rpc.result("tx.submit", "{'transaction': '" + hex(transaction) + "', 'waitMillis': 1}");
-        assertThat(pending)
-                .isEqualTo(RpcHarness.JSON
-                        .createObjectNode()
-                        .put("id", transaction.id().toString()));
+        assertThat(pending.get("status").textValue()).isEqualTo("PENDING");
+        assertThat(rpc.result("tx.get", "['" + transaction.id() + "']")
+                        .get("status")
+                        .textValue())
+                .as("the node remembers its expiry")
+                .isEqualTo("PENDING");
     }
 
     @Test
@@ -617,15 +616,6 @@ class RpcMethodsTest {
         assertThat(full.get("code").intValue()).isEqualTo(-32011);
         assertThat(full.get("message").textValue()).isEqualTo("the disk is full: free space");
         assertThat(rpc.error("node.prune", "[8888]").get("code").intValue()).isEqualTo(-32005);
-    }
-
-    @Test
-    void aNodeThatHasPrunedDoesNotSayThatATransactionIsNotFinal() {
-        rpc.node.prune(6);
-        assertThat(rpc.error("tx.get", "['" + "ab".repeat(32) + "']")
-                        .get("message")
-                        .textValue())
-                .contains("from height 6 on", "in an older block");
     }
 
     /** Parameters that open a secret ballot, with deadlines in milliseconds from now. */

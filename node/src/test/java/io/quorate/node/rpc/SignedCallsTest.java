@@ -60,8 +60,8 @@ class SignedCallsTest {
             Transaction vote = rpc.node.submitted().get(rpc.node.submitted().size() - 1);
             String id = error.at("/data/txId").textValue();
             assertThat(id).isEqualTo(vote.id().toString());
-            assertThat(rpc.error("tx.wait", "['" + id + "', 1]").get("code").intValue())
-                    .isEqualTo(-32002);
+            assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").textValue())
+                    .isEqualTo("PENDING");
 
             rpc.node.seal(List.of(vote), List.of(new Receipt.Failed(vote.id(), 0, "DECISION_CLOSED", new byte[] {1})));
 

@@ -154,7 +154,12 @@ final class Finalizer {
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();
             effects.commit(block, execution, ownCertificate(epoch, certificate, block), next);
             tree.advance(block);
-            work += BLOCK_WORK + Math.max(block.header().operationCount(), (int) (valid.footprint() / WORK_BYTES));
+            work += BLOCK_WORK
+                    + Math.max(
+                            Math.max(
+                                    block.header().operationCount(),
+                                    block.header().transactionCount()),
+                            (int) (valid.footprint() / WORK_BYTES));
             if (!block.id().equals(certificate.subject().block()) && isStepFull()) {
                 return Applied.NOTHING;
             }

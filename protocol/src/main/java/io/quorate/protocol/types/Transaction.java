@@ -74,7 +74,7 @@ public final class Transaction {
     /**
      * Reads a transaction as it is sent.
      *
-     * @throws IllegalArgumentException if they are too long, cut short, have bytes left over or hold no operation
+     * @throws IllegalArgumentException if they are too long, cut short or have bytes left over
      */
     public static Transaction fromBytes(byte[] bytes) {
         if (bytes.length > MAX_EVIDENCE_BYTES) {
@@ -95,11 +95,11 @@ public final class Transaction {
             checkLength(in, Short.BYTES);
             count = Short.toUnsignedInt(in.getShort());
         }
-        if (count < 1 || count > MAX_OPERATIONS) {
+        if (count > MAX_OPERATIONS) {
             throw new IllegalArgumentException(
-                    "a transaction has 1 to " + MAX_OPERATIONS + " operations, not " + count);
+                    "a transaction has at most " + MAX_OPERATIONS + " operations, not " + count);
         }
-        if (count > 1 && bytes.length > MAX_BYTES) {
+        if (count != 1 && bytes.length > MAX_BYTES) {
             throw tooLong(bytes, MAX_BYTES);
         }
         int start = in.position();
@@ -147,7 +147,7 @@ public final class Transaction {
 
         /** Where the signature begins. */
         int end() {
-            return ends[ends.length - 1];
+            return ends.length == 0 ? start : ends[ends.length - 1];
         }
     }
 

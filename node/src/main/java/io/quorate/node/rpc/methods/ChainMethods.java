@@ -11,7 +11,6 @@ import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -94,8 +93,9 @@ final class ChainMethods {
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND)
     @Doc("The header of the highest finalized block, and the height from which on all blocks are stored.")
     Head head() throws RpcException {
-        BlockStore.Head head = node.blocks().head().orElseThrow(() -> RpcException.notFound("no block is final yet"));
-        return new Head(Header.of(head.block().header()), node.blocks().oldest());
+        return new Head(
+                Header.of(orNotFound(node.durable(), node.blocks()::header)),
+                node.blocks().oldest());
     }
 
     private record BlockPage(
@@ -146,19 +146,21 @@ final class ChainMethods {
         BlockId wanted = id.get();
         return node.blocks()
                 .block(wanted)
+                .filter(block -> !block.height().isAfter(node.durable()))
                 .orElseThrow(() -> RpcException.notFound("no finalized block has the id " + wanted));
     }
 
     private <T> T orNotFound(Height height, Function<Height, Optional<T>> read) throws RpcException {
-        return read.apply(height).orElseThrow(() -> RpcException.notFound(notFoundMessage(height)));
+        return read.apply(height)
+                .filter(found -> !height.isAfter(node.durable()))
+                .orElseThrow(() -> RpcException.notFound(notFoundMessage(height)));
     }
 
     private String notFoundMessage(Height height) {
         Height oldest = node.blocks().oldest();
         return oldest.isAfter(height)
                 ? "block " + height + " was removed here: ask a node that keeps it; from " + oldest + " on all are here"
-                : "no block is final at height " + height + "; the head is at "
-                        + node.consensus().head().height();
+                : "no block is final at height " + height + "; the head is at " + node.durable();
     }
 
     private record Finalization(
@@ -208,7 +210,10 @@ final class ChainMethods {
                 ? orNotFound(height.get(), node.blocks()::header).height()
                 : requested(height, id).height();
         long first = requested.number();
-        for (long certified = first; certified < first + MAX_DESCENDANTS; certified++) {
+        for (long certified = first;
+                certified < first + MAX_DESCENDANTS
+                        && certified <= node.durable().number();
+                certified++) {
             Height at = new Height(certified);
             Optional<Certificate> found = node.blocks().finalization(at);
             if (found.isPresent()) {

@@ -9,6 +9,7 @@ import io.quorate.node.observe.WaitingText;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -190,8 +191,14 @@ final class ConsensusMethods {
     @Doc("The validator set of the current epoch, with the stake and status of its members.")
     Validators validators() {
         ReplicaSnapshot snapshot = node.consensus();
+        // consistency.md, Diagnostics
+        try (StateSnapshot state = node.blocks().snapshot()) {
+            return validators(snapshot, new LedgerQueries(state));
+        }
+    }
+
+    private Validators validators(ReplicaSnapshot snapshot, LedgerQueries queries) {
         ValidatorSet set = snapshot.epoch().set();
-        LedgerQueries queries = new LedgerQueries(node.blocks().state());
         Map<PublicKey, Epoch> changes = queries.pendingChanges();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
         return new Validators(

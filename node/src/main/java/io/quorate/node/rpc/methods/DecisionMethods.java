@@ -13,15 +13,15 @@ import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
-import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -38,13 +38,13 @@ import java.util.concurrent.CompletableFuture;
 final class DecisionMethods {
     private final SignedCalls calls;
     private final Signer account;
-    private final NodeService node;
+    private final StateReads reads;
     private final RevealGate gate;
 
-    DecisionMethods(SignedCalls calls, Signer account, NodeService node, RevealGate gate) {
+    DecisionMethods(SignedCalls calls, Signer account, StateReads reads, RevealGate gate) {
         this.calls = calls;
         this.account = account;
-        this.node = node;
+        this.reads = reads;
         this.gate = gate;
     }
 
@@ -99,9 +99,9 @@ final class DecisionMethods {
 
     private record Group(@Values(min = 1) List<InstanceId> instances) {}
 
-    @RpcFunction(value = "system.quorum.open", signed = true)
+    @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true)
     @Doc("Opens a decision with explicit rules, signed by this node's account; answers with the decision.")
-    CompletableFuture<RpcAnswer<Changed>> open(Opening opening) throws RpcException {
+    CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
         if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
             throw Arguments.invalid("totalInstances", "contradicts instances: give one of them");
         }
@@ -122,7 +122,7 @@ final class DecisionMethods {
         String topic = opening.decision();
         var unused = Arguments.valid("decision", () -> new Operation.PruneDecision(topic));
         Operation operation = Arguments.valid("instances", () -> new Operation.OpenDecision(topic, rules));
-        return calls.send(account, operation, done -> changed(topic, done));
+        return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
     private static Electorate electorate(Opening opening) {
@@ -165,7 +165,7 @@ final class DecisionMethods {
 
     @RpcFunction(
             value = "system.quorum.commit",
-            errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
+            errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true)
     @Doc("Takes an instance's commitment in a secret ballot, signed with the key that this node created for it;"
             + " answers with the decision. Make the commitment yourself, and keep the value and the nonce until"
@@ -173,17 +173,25 @@ final class DecisionMethods {
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
-            @Doc("BLAKE3 over the vote and a nonce, as ledger.md says") Hash commitment)
+            @Doc("BLAKE3 over the vote and a nonce, as ledger.md says") Hash commitment,
+            Arguments call)
             throws RpcException {
         CommonFields.checkInstance(instanceId);
         Operation operation =
                 Arguments.valid("decision", () -> new Operation.CommitBallot(instanceId, decision, commitment));
-        return calls.send(calls.prepare(instanceId, operation), done -> changed(decision, done));
+        return calls.send(calls.prepare(instanceId, operation), done -> done)
+                .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
 
     @RpcFunction(
             value = "system.quorum.reveal",
-            errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY},
+            errors = {
+                ErrorCode.RATE_LIMITED,
+                ErrorCode.NO_INSTANCE_KEY,
+                ErrorCode.STALE,
+                ErrorCode.NOT_FOUND,
+                ErrorCode.TOO_EARLY
+            },
             signed = true)
     @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
             + " until a block at or after the commit deadline is final.")
@@ -192,7 +200,8 @@ final class DecisionMethods {
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
             @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096) String value,
             @Doc("the nonce of the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES)
-                    Bytes nonce)
+                    Bytes nonce,
+            Arguments call)
             throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         CommonFields.checkInstance(instanceId);
@@ -200,24 +209,37 @@ final class DecisionMethods {
         Operation operation =
                 Arguments.valid("value", () -> new Operation.RevealBallot(instanceId, decision, value, nonce));
         gate.check(decision);
-        return calls.send(calls.prepare(instanceId, operation), done -> changed(decision, done));
+        return calls.send(calls.prepare(instanceId, operation), done -> done)
+                .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
 
     /** The result of a call that changes a decision: its new state. */
     private record Changed(
             @Doc("the decision's state") DecisionJson decision,
             @Doc("height of the block with the transaction") Height height,
-            @Doc("id of the transaction") TransactionId txId) {}
+            @Doc("id of the transaction") TransactionId txId,
+            @Doc(AsOf.DOC) AsOf asOf) {}
 
-    private Changed changed(String topic, Executed done) {
-        // Deadlines up to the newest final block's time have passed.
-        BlockTime now = node.consensus().head().time();
-        // A snapshot, since votes may be pruned between two reads.
-        try (StateSnapshot state = node.blocks().snapshot()) {
-            DecisionView decision = new LedgerQueries(state)
-                    .decision(topic, now)
-                    .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
-            return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id());
+    private CompletableFuture<RpcAnswer<Changed>> changed(String topic, RpcAnswer<Executed> sent, Caller caller) {
+        if (!(sent instanceof RpcAnswer.Result<Executed> written)) {
+            return CompletableFuture.completedFuture(
+                    new RpcAnswer.Failure<>(((RpcAnswer.Failure<Executed>) sent).error()));
         }
+        Executed done = written.value();
+        StateReads.Query<Changed> query = (state, asOf) -> {
+            DecisionView decision = new LedgerQueries(state)
+                    .decision(topic, asOf.timeMillis())
+                    .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
+            return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id(), asOf);
+        };
+        // Whatever becomes of the read, the caller must learn that the write took effect.
+        return reads.read(ReadOptions.from(done.height()), caller, query)
+                .thenApply(read -> read instanceof RpcAnswer.Failure<Changed> failure
+                        ? new RpcAnswer.Failure<>(new RpcError(
+                                failure.error().code(),
+                                "the transaction succeeded in block " + done.height()
+                                        + ", but the decision could not be read afterwards: ask system.get_state",
+                                written.errorData()))
+                        : new RpcAnswer.Result<>(((RpcAnswer.Result<Changed>) read).value(), written.errorData()));
     }
 }

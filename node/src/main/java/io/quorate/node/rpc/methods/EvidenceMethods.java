@@ -12,6 +12,7 @@ import io.quorate.node.rpc.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
@@ -79,13 +80,18 @@ final class EvidenceMethods {
                     @Values(fallback = "false")
                     boolean proofs) {
         ReplicaSnapshot now = node.consensus();
-        LedgerQueries queries = new LedgerQueries(node.blocks().state());
-        return new Faults(
-                now.evidence().stream().map(evidence -> pending(now, evidence)).toList(),
-                queries.slashCount(),
-                queries.slashes(offset, limit).stream()
-                        .map(slash -> penalty(slash, proofs))
-                        .toList());
+        // consistency.md, Diagnostics
+        try (StateSnapshot state = node.blocks().snapshot()) {
+            LedgerQueries queries = new LedgerQueries(state);
+            return new Faults(
+                    now.evidence().stream()
+                            .map(evidence -> pending(now, evidence))
+                            .toList(),
+                    queries.slashCount(),
+                    queries.slashes(offset, limit).stream()
+                            .map(slash -> penalty(slash, proofs))
+                            .toList());
+        }
     }
 
     private Penalty penalty(Slash slash, boolean proofs) {

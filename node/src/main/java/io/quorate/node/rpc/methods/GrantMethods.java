@@ -5,26 +5,32 @@ import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.ledger.validators.Grant;
 import io.quorate.ledger.validators.ValidatorAccount;
+import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
+import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The method {@code consensus.grant}: who has signed a grant of stake, and whose signatures are missing. */
 final class GrantMethods {
     private final NodeService node;
+    private final StateReads reads;
 
-    GrantMethods(NodeService node) {
+    GrantMethods(NodeService node, StateReads reads) {
         this.node = node;
+        this.reads = reads;
     }
 
     private record GrantState(
@@ -43,7 +49,9 @@ final class GrantMethods {
             List<Voter> signed,
 
             @Doc("validators that have not signed; empty after the execution")
-            List<Voter> missing) {}
+            List<Voter> missing,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
 
     private record Voter(
             @Doc("its name, if it has one") Optional<String> name,
@@ -55,13 +63,30 @@ final class GrantMethods {
         }
     }
 
-    @RpcFunction(value = "consensus.grant", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(
+            value = "consensus.grant",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
     @Doc("A grant of stake that at least one validator has signed, and who has signed it.")
-    GrantState grant(@Doc("the grant's id: 16 bytes") @Values(min = Grant.ID_BYTES, max = Grant.ID_BYTES) Bytes id)
-            throws RpcException {
-        ReplicaSnapshot snapshot = node.consensus();
-        ValidatorSet set = snapshot.epoch().set();
-        LedgerQueries queries = new LedgerQueries(node.blocks().state());
+    CompletableFuture<RpcAnswer<GrantState>> grant(
+            @Doc("the grant's id: 16 bytes") @Values(min = Grant.ID_BYTES, max = Grant.ID_BYTES) Bytes id,
+            ReadOptions options,
+            Arguments call) {
+        return reads.read(options, call.caller(), (state, asOf) -> describe(id, new LedgerQueries(state), asOf));
+    }
+
+    /** The validators of the block after this one. */
+    private ValidatorSet setAfter(Height height) {
+        Epoch epoch = node.blocks().header(height).orElseThrow().epoch();
+        return node.blocks()
+                .epoch(epoch.next())
+                .filter(next -> next.height().equals(height))
+                .or(() -> node.blocks().epoch(epoch))
+                .orElseThrow()
+                .set();
+    }
+
+    private GrantState describe(Bytes id, LedgerQueries queries, AsOf asOf) throws RpcException {
+        ValidatorSet set = setAfter(asOf.height());
         Grant grant = queries.grant(id)
                 .orElseThrow(() -> RpcException.notFound("no validator has signed a grant with the id " + id));
         List<Voter> signed = new ArrayList<>();
@@ -80,6 +105,7 @@ final class GrantMethods {
                 signed.stream().map(Voter::power).reduce(new VotingPower(0), VotingPower::plus),
                 set.total().leastQuorum(),
                 signed,
-                missing);
+                missing,
+                asOf);
     }
 }

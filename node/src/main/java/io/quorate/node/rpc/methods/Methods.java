@@ -1,14 +1,18 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
+import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.WorkBudget;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Creates all RPC methods, except those for subscriptions. */
@@ -24,26 +28,36 @@ public final class Methods {
     public static List<RpcMethod> of(
             NodeService node, InstanceKeys keys, Workers workers, RpcConfig config, Clocks clocks) {
         Duration timeout = config.calls().finality();
-        TransactionSubmitter submitter =
-                new TransactionSubmitter(node, workers, clocks, config.calls().waiting());
-        VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
-        SignedCalls calls = new SignedCalls(node, keys, submitter, timeout, new CircuitBreaker(clocks.nanos()), rates);
-        RevealGate gate = new RevealGate(node);
         // There is an operator's token exactly if the chain has real keys and other callers need no token.
         Optional<SubmissionPace> pace = config.access().operator().map(token -> new SubmissionPace(clocks.nanos()));
+        int waiting = config.calls().waiting();
+        ThrottledCalls resumed = new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding));
+        TransactionSubmitter submitter = new TransactionSubmitter(node, workers, clocks, waiting, resumed, pace);
+        StateReads reads =
+                new StateReads(node, submitter, workers, resumed, new SlotPool(waiting, clocks.nanos()), timeout);
+        Semaphore scanPermit = new Semaphore(1);
+        TransactionLookup lookup = new TransactionLookup(node, scanPermit);
+        VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
+        SignedCalls calls =
+                new SignedCalls(node, keys, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
+        RevealGate gate = new RevealGate(node);
         Members names = new Members(node.names());
         return Stream.of(
-                        new RegisterMethods(node, keys, calls),
+                        new RegisterMethods(node, reads, keys, calls),
                         new VoteMethods(calls),
-                        new DecisionMethods(calls, keys.account(), node, gate),
-                        new StateMethods(node),
-                        new ValueMethods(node, keys.account(), calls),
-                        new TransactionMethods(node, submitter, timeout, gate, pace),
+                        new DecisionMethods(calls, keys.account(), reads, gate),
+                        new StateMethods(node, reads),
+                        new ValueMethods(reads, keys.account(), calls),
+                        new TransactionMethods(node, submitter, timeout, gate, reads, lookup),
                         new ChainMethods(node),
                         new ArchiveMethods(node),
-                        new ReceiptMethods(node, Math.max(1, config.calls().workers() - 1)),
+                        new ReceiptMethods(
+                                node,
+                                reads,
+                                scanPermit,
+                                Math.max(1, config.calls().workers() - 1)),
                         new ConsensusMethods(node, names),
-                        new GrantMethods(node),
+                        new GrantMethods(node, reads),
                         new RotationMethods(node, keys.account(), calls),
                         new RecentMethods(node, clocks.wall()),
                         new QuorumMethods(node, names, clocks.wall()),

@@ -9,9 +9,11 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.ledger.window.Absence;
+import io.quorate.ledger.window.TransactionWindow;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
+import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
@@ -32,23 +34,24 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** The methods {@code chain.receipt} and {@code kv.prove}: proofs that verify offline, built from a snapshot of the state. */
 final class ReceiptMethods {
-    /** How many newer states are tried if the certificate of the newest one is not stored yet. */
-    private static final int TRIES = 50;
-
     private final NodeService node;
+    private final StateReads reads;
     private final LedgerEntries entries = new LedgerEntries();
     private final Semaphore permits;
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
-    private final Semaphore absencePermit = new Semaphore(1);
+    private final Semaphore absencePermit;
 
     /** @param atATime maximum number of receipts built at a time, so that long ones cannot occupy all workers */
-    ReceiptMethods(NodeService node, int atATime) {
+    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int atATime) {
+        this.absencePermit = absencePermit;
         this.node = node;
+        this.reads = reads;
         this.permits = new Semaphore(atATime);
     }
 
@@ -68,11 +71,13 @@ final class ReceiptMethods {
             @Doc("digest of the other members, to detect damage")
             Hash seal) {}
 
-    @RpcFunction(value = "chain.receipt", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(
+            value = "chain.receipt",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
     @Doc("A receipt of a decision or key as it is now (also that there is none), or of a final transaction (with"
             + " its expiry also that it never executed): it verifies offline against the genesis file. Give"
             + " exactly one of the first three.")
-    ReceiptForm receipt(
+    CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key") @Values(min = 1, max = 256) Optional<String> key,
             @Doc("the transaction's id") Optional<TransactionId> tx,
@@ -81,26 +86,46 @@ final class ReceiptMethods {
                     @Values(min = 0)
                     Optional<BlockTime> expiryMillis,
             @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
-                    Optional<Height> from)
+                    Optional<Height> from,
+            ReadOptions options,
+            Arguments call)
             throws RpcException {
         if (Stream.of(decision, key, tx).filter(Optional::isPresent).count() != 1) {
             throw Arguments.invalid(
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
                     "or another of \"decision\", \"key\", \"tx\": give exactly one");
         }
-        if (!permits.tryAcquire()) {
-            throw busy();
+        if (tx.isPresent()) {
+            // An execution never changes, so a stale node may prove it too.
+            ReadOptions needed = node.blocks()
+                    .locate(tx.get())
+                    .map(found -> ReadOptions.from(found.height()))
+                    .orElse(options);
+            return reads.read(
+                    needed,
+                    call.caller(),
+                    limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
-        try {
-            ChainReceipt receipt = tx.isPresent()
-                    ? ofTransaction(tx.get(), expiryMillis, from)
-                    : key.isPresent()
-                            ? ofEntry(LedgerEntries.KEY, key.get(), from)
-                            : ofEntry(LedgerEntries.DECISION, decision.orElseThrow(), from);
-            return RpcJson.parse(ReceiptJson.tree(receipt), ReceiptForm.class);
-        } finally {
-            permits.release();
-        }
+        String kind = key.isPresent() ? LedgerEntries.KEY : LedgerEntries.DECISION;
+        String name = key.or(() -> decision).orElseThrow();
+        StateKey stateKey = key(kind, name);
+        return reads.read(
+                options,
+                call.caller(),
+                limited((state, asOf) -> build(state.height(), entry(kind, name, stateKey, state), from)));
+    }
+
+    private StateReads.Query<ReceiptForm> limited(StateReads.Query<ChainReceipt> receipt) {
+        return (state, asOf) -> {
+            if (!permits.tryAcquire()) {
+                throw busy();
+            }
+            try {
+                return RpcJson.parse(ReceiptJson.tree(receipt.of(state, asOf)), ReceiptForm.class);
+            } finally {
+                permits.release();
+            }
+        };
     }
 
     private static RpcException busy() {
@@ -110,16 +135,20 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    private ChainReceipt ofTransaction(TransactionId id, Optional<BlockTime> expiry, Optional<Height> from)
+    private ChainReceipt ofTransaction(
+            TransactionId id, Optional<BlockTime> expiry, StateSnapshot state, Optional<Height> from)
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
+        if (found.isEmpty() && TransactionWindow.knows(state, id)) {
+            throw notShown(id, new Absence.Executed());
+        }
         if (found.isEmpty() && expiry.isPresent()) {
-            return unexecuted(id, expiry.get(), from);
+            return unexecuted(id, expiry.get(), state, from);
         }
         if (found.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
-                            TransactionMethods.notFound(id, node.blocks().oldest())
+                            "no block from height " + node.blocks().oldest() + " on has the transaction " + id
                                     + ". If it never executed, give its expiry too, to get a proof of that")
                     .with("txId", id.toString())
                     .asException();
@@ -127,16 +156,16 @@ final class ReceiptMethods {
         Location location = new Location(found.get().height(), found.get().index());
         ReceiptBuilder.Executed executed = ReceiptBuilder.claim(node.blocks(), location)
                 .orElseThrow(() -> new IllegalStateException("no receipt stored for a final transaction"));
-        Built built = builder().build(executed.height(), executed.claim(), from);
-        return ready(built).orElseThrow(() -> notCertified(executed.height()));
+        return build(executed.height(), executed.claim(), from);
     }
 
-    private ChainReceipt unexecuted(TransactionId id, BlockTime expiry, Optional<Height> from) throws RpcException {
+    private ChainReceipt unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state, Optional<Height> from)
+            throws RpcException {
         if (!absencePermit.tryAcquire()) {
             throw busy();
         }
         try {
-            return ofState(state -> unexecuted(id, expiry, state), from);
+            return build(state.height(), unexecuted(id, expiry, state), from);
         } finally {
             absencePermit.release();
         }
@@ -171,31 +200,6 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    private ChainReceipt ofEntry(String kind, String name, Optional<Height> from) throws RpcException {
-        StateKey key = key(kind, name);
-        return ofState(state -> entry(kind, name, key, state), from);
-    }
-
-    /** Creates a receipt's claim from a state. */
-    private interface ClaimSource {
-        ChainReceipt.Claim of(StateSnapshot state) throws RpcException;
-    }
-
-    /** Builds a receipt from the newest state. Retries with newer states while the block's certificate is not stored yet. */
-    private ChainReceipt ofState(ClaimSource source, Optional<Height> from) throws RpcException {
-        Height newest = Height.ZERO;
-        for (int i = 0; i < TRIES; i++) {
-            try (StateSnapshot state = node.blocks().snapshot()) {
-                newest = state.height();
-                Optional<ChainReceipt> receipt = ready(builder().build(state.height(), source.of(state), from));
-                if (receipt.isPresent()) {
-                    return receipt.get();
-                }
-            }
-        }
-        throw notCertified(newest);
-    }
-
     private static ChainReceipt.Entry entry(String kind, String name, StateKey key, StateSnapshot state) {
         return new ChainReceipt.Entry(kind, name, state.get(key), new LedgerQueries(state).prove(key));
     }
@@ -207,19 +211,16 @@ final class ReceiptMethods {
                         .orElseThrow(() -> new IllegalArgumentException("there can be none of this name")));
     }
 
-    private ReceiptBuilder builder() {
-        return new ReceiptBuilder(node.blocks(), node.genesis());
-    }
-
-    private static Optional<ChainReceipt> ready(Built built) throws RpcException {
+    private ChainReceipt build(Height height, ChainReceipt.Claim claim, Optional<Height> from) throws RpcException {
+        Built built = new ReceiptBuilder(node.blocks(), node.genesis()).build(height, claim, from);
         if (built instanceof Built.Impossible impossible) {
             throw RpcException.notFound(impossible.reason());
         }
-        return built instanceof Built.Ready ready ? Optional.of(ready.receipt()) : Optional.empty();
-    }
-
-    private static RpcException notCertified(Height height) {
-        return RpcException.notFound("no certificate is stored yet for block " + height + ": ask again");
+        if (built instanceof Built.Ready ready) {
+            return ready.receipt();
+        }
+        throw StateReads.stale("no certificate is stored yet for block " + height)
+                .asException();
     }
 
     private record KeyProof(
@@ -235,15 +236,22 @@ final class ReceiptMethods {
             List<Hash> siblings,
 
             @Doc("if another leaf is at the key's position: its keyHash and valueHash")
-            Optional<ObjectNode> other) {}
+            Optional<ObjectNode> other,
 
-    @RpcFunction(value = "kv.prove", errors = ErrorCode.NOT_FOUND)
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    @RpcFunction(
+            value = "kv.prove",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
     @Doc("Proves the entry of a key, or that there is none, against the state root in a final block's header."
             + " chain.receipt also proves that the header is final.")
-    KeyProof prove(@Doc("the key, up to 256 bytes of UTF-8") @Values(min = 1, max = 256) String key)
+    CompletableFuture<RpcAnswer<KeyProof>> prove(
+            @Doc("the key, up to 256 bytes of UTF-8") @Values(min = 1, max = 256) String key,
+            ReadOptions options,
+            Arguments call)
             throws RpcException {
         StateKey stateKey = key(LedgerEntries.KEY, key);
-        try (StateSnapshot state = node.blocks().snapshot()) {
+        return reads.read(options, call.caller(), (state, asOf) -> {
             BlockHeader header = node.blocks()
                     .header(state.height())
                     .orElseThrow(() -> new IllegalStateException("the block of the newest state is missing"));
@@ -261,7 +269,8 @@ final class ReceiptMethods {
                     proof.other()
                             .map(leaf -> RpcJson.object()
                                     .put("keyHash", leaf.keyHash().toHex())
-                                    .put("valueHash", leaf.valueHash().toHex())));
-        }
+                                    .put("valueHash", leaf.valueHash().toHex())),
+                    asOf);
+        });
     }
 }

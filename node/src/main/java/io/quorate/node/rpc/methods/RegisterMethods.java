@@ -8,6 +8,7 @@ import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
 import io.quorate.node.observe.NodeSigning;
+import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
@@ -24,11 +25,13 @@ import java.util.concurrent.CompletableFuture;
 /** The method {@code system.register}: registers instances under keys that this node creates and stores. */
 final class RegisterMethods {
     private final NodeService node;
+    private final StateReads reads;
     private final InstanceKeys keys;
     private final SignedCalls calls;
 
-    RegisterMethods(NodeService node, InstanceKeys keys, SignedCalls calls) {
+    RegisterMethods(NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls) {
         this.node = node;
+        this.reads = reads;
         this.keys = keys;
         this.calls = calls;
     }
@@ -39,10 +42,11 @@ final class RegisterMethods {
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
 
-    @RpcFunction(value = "system.register", signed = true)
+    @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true)
     @Doc("Registers an instance under a key that this node creates for it. Repeating the call changes nothing.")
     CompletableFuture<RpcAnswer<Registered>> register(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId) throws RpcException {
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId, Arguments call)
+            throws RpcException {
         CommonFields.checkInstance(instanceId);
         Optional<InstanceView> existing = new LedgerQueries(node.blocks().state()).instance(instanceId);
         Optional<Signer> key = existing.isPresent() ? keys.find(instanceId) : keys.findOrCreate(instanceId);
@@ -55,8 +59,11 @@ final class RegisterMethods {
                         .with("code", FailureCode.INSTANCE_TAKEN.name())
                         .asException();
             }
-            return CompletableFuture.completedFuture(new RpcAnswer.Result<>(
-                    new Registered(true, known.publicKey(), known.height(), known.transaction())));
+            // The registration is confirmed only once its block is durable.
+            return reads.read(
+                    ReadOptions.from(known.height()),
+                    call.caller(),
+                    (state, asOf) -> new Registered(true, known.publicKey(), known.height(), known.transaction()));
         }
         if (node.signing() == NodeSigning.STOPPED) {
             throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node " + NodeSigning.STOPPED.text())

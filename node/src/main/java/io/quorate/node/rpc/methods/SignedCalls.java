@@ -42,6 +42,7 @@ final class SignedCalls {
     private final NodeService node;
     private final InstanceKeys keys;
     private final TransactionSubmitter submitter;
+    private final TransactionLookup lookup;
     private final Duration timeout;
     private final CircuitBreaker breaker;
     private final VoteRates rates;
@@ -50,12 +51,14 @@ final class SignedCalls {
             NodeService node,
             InstanceKeys keys,
             TransactionSubmitter submitter,
+            TransactionLookup lookup,
             Duration timeout,
             CircuitBreaker breaker,
             VoteRates rates) {
         this.node = node;
         this.keys = keys;
         this.submitter = submitter;
+        this.lookup = lookup;
         this.timeout = timeout;
         this.breaker = breaker;
         this.rates = rates;
@@ -203,6 +206,7 @@ final class SignedCalls {
             return new Failed(TransactionMethods.refused(refused.refusal(), id));
         }
         if (ending instanceof Ending.TimeUp) {
+            lookup.remember(id, transaction.expiry());
             return new Failed(TransactionMethods.late(id, timeout)
                     .with("expiryMillis", transaction.expiry().millis()));
         }

@@ -6,35 +6,38 @@ import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.accounts.Summary;
+import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.QuotedName;
+import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.port.StateSnapshot;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The method {@code system.get_state}: a decision, an instance, or a summary of the ledger. */
 final class StateMethods {
     private static final int PAGE = DecisionJson.PAGE;
 
     private final NodeService node;
+    private final StateReads reads;
 
-    StateMethods(NodeService node) {
+    StateMethods(NodeService node, StateReads reads) {
         this.node = node;
+        this.reads = reads;
     }
 
     private record State(
-            @Doc("the highest final block when the state was read")
-            Height height,
+            @Doc("the same as asOf.height") Height height,
+            @Doc(AsOf.DOC) AsOf asOf,
 
             @Doc("the requested decision") Optional<DecisionJson> decision,
             @Doc("the requested instance") Optional<Instance> instance,
@@ -60,10 +63,12 @@ final class StateMethods {
             @Doc("this page of decisions, the latest first") @Values(max = PAGE)
             List<DecisionJson.Line> latestDecisions) {}
 
-    @RpcFunction(value = "system.get_state", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(
+            value = "system.get_state",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
     @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
             + " ledger.")
-    State state(
+    CompletableFuture<RpcAnswer<State>> state(
             @Doc("the decision's topic") @Values(min = 1, max = 128) Optional<String> decision,
             @Doc("the instance") @Values(min = 1, max = 64) Optional<String> instanceId,
             @Doc("the first vote, commitment and elector, or decision, to list")
@@ -71,29 +76,28 @@ final class StateMethods {
                     int offset,
             @Doc("how many votes, or decisions, to list, at most " + PAGE)
                     @Values(min = 0, max = PAGE, fallback = "" + PAGE)
-                    int limit)
-            throws RpcException {
-        // The height is read first, so the state may be newer than the reported height but never older.
-        BlockHeader head = node.consensus().head();
-        // A snapshot, since votes may be pruned between two reads.
-        try (StateSnapshot state = node.blocks().snapshot()) {
+                    int limit,
+            ReadOptions options,
+            Arguments call) {
+        return reads.read(options, call.caller(), (state, asOf) -> {
             LedgerQueries queries = new LedgerQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
-                found = Optional.of(decision(queries, decision.get(), head.time()));
+                found = Optional.of(decision(queries, decision.get(), asOf.timeMillis()));
             }
             Optional<Instance> instance = Optional.empty();
             if (instanceId.isPresent()) {
                 instance = Optional.of(instance(queries, instanceId.get(), found));
             }
             return new State(
-                    head.height(),
+                    asOf.height(),
+                    asOf,
                     found.map(view -> DecisionJson.of(view, offset, limit)),
                     instance,
                     decision.isPresent() || instanceId.isPresent()
                             ? Optional.empty()
-                            : Optional.of(summary(queries, head.time(), offset, limit)));
-        }
+                            : Optional.of(summary(queries, asOf.timeMillis(), offset, limit)));
+        });
     }
 
     private static DecisionView decision(LedgerQueries queries, String topic, BlockTime now) throws RpcException {

@@ -1,8 +1,10 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.ledger.Failure;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
@@ -10,13 +12,14 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
+import io.quorate.node.rpc.methods.TransactionLookup.Finding;
+import io.quorate.node.rpc.methods.TransactionLookup.Status;
+import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
-import io.quorate.node.runtime.core.StrangerPace;
-import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
-import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
@@ -25,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code tx.*}: submit transactions signed by clients, and query the status of any transaction. */
@@ -33,37 +37,33 @@ final class TransactionMethods {
     private static final long MAX_WAIT_MILLIS = 60_000;
 
     private static final String ID = "the transaction's id";
+    private static final String EXPIRY = "the transaction's expiry; without it, the status may be UNKNOWN";
+
+    /** The mempool refuses with these codes also a transaction that has executed. */
+    private static final Set<String> MAYBE_EXECUTED = Set.of(Ledger.ALREADY_KNOWN, Ledger.EXPIRED);
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
 
     private final Duration timeout;
     private final RevealGate gate;
-    private final Optional<SubmissionPace> pace;
+    private final StateReads reads;
+    private final TransactionLookup lookup;
 
     TransactionMethods(
             NodeService node,
             TransactionSubmitter submitter,
             Duration timeout,
             RevealGate gate,
-            Optional<SubmissionPace> pace) {
+            StateReads reads,
+            TransactionLookup lookup) {
         this.node = node;
         this.submitter = submitter;
 
         this.timeout = timeout;
         this.gate = gate;
-        this.pace = pace;
-    }
-
-    private record Located(
-            @Doc("the transaction's id") TransactionId id,
-            @Doc("the block it is in") Height height,
-            @Doc("that block's id") BlockId blockId,
-            @Doc("its index in the block, from 0") int index,
-            @Doc("the outcome") ReceiptView receipt) {
-        static Located of(TransactionId id, FinalTransaction found) {
-            return new Located(id, found.height(), found.block().id(), found.index(), ReceiptView.of(found.receipt()));
-        }
+        this.reads = reads;
+        this.lookup = lookup;
     }
 
     private record ReceiptView(
@@ -102,31 +102,59 @@ final class TransactionMethods {
         }
     }
 
-    private record Submitted(
-            @Doc("the transaction's id") TransactionId id,
-            @Doc("the block it is in; if it is final") Optional<Height> height,
-            @Doc("that block's id; if it is final") Optional<BlockId> blockId,
+    private record Report(
+            @Doc(ID) TransactionId id,
 
-            @Doc("its index in the block, from 0; if it is final")
-            Optional<Integer> index,
+            @Doc("EXECUTED: in a final block; PENDING: not yet; EXPIRED: never; UNKNOWN: this node cannot tell")
+            Status status,
 
-            @Doc("the outcome; if it is final") Optional<ReceiptView> receipt) {
-        static Submitted of(TransactionId id, Optional<Located> found) {
-            return new Submitted(
+            @Doc("the block it is in, if the node has that") Optional<Height> height,
+            @Doc("that block's id") Optional<BlockId> blockId,
+            @Doc("its index in that block, from 0") Optional<Integer> index,
+            @Doc("the outcome, if the node has the block") Optional<ReceiptView> receipt,
+
+            @Doc("the status in words, if there is no receipt")
+            Optional<String> reason,
+
+            @Doc("the snapshot of the state, if one was read")
+            Optional<AsOf> asOf) {
+        static Report of(TransactionId id, FinalTransaction found) {
+            return new Report(
                     id,
-                    found.map(Located::height),
-                    found.map(Located::blockId),
-                    found.map(Located::index),
-                    found.map(Located::receipt));
+                    Status.EXECUTED,
+                    Optional.of(found.height()),
+                    Optional.of(found.block().id()),
+                    Optional.of(found.index()),
+                    Optional.of(ReceiptView.of(found.receipt())),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        static Report of(TransactionId id, Finding finding, Optional<AsOf> asOf) {
+            return new Report(
+                    id,
+                    finding.status(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(finding.reason()),
+                    asOf);
+        }
+
+        CompletableFuture<RpcAnswer<Report>> answer() {
+            return CompletableFuture.completedFuture(
+                    new RpcAnswer.Result<>(this, Map.of("txId", id.toString(), "final", status == Status.EXECUTED)));
         }
     }
 
     @RpcFunction(
             value = "tx.submit",
-            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY})
-    @Doc("Submits a signed transaction. Answers when it is pending or, with waitMillis, when it is final. If it is"
-            + " not final in time, the answer has only its id.")
-    CompletableFuture<RpcAnswer<Submitted>> submit(
+            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE})
+    @Doc(
+            "Submits a signed transaction, and answers with its status: at once or, with waitMillis, when it has executed or"
+                    + " the time is up. It is safe to repeat.")
+    CompletableFuture<RpcAnswer<Report>> submit(
             @Doc("the whole transaction's bytes, signature included") Bytes transaction,
             @Doc("how long to wait until it is final, at most " + MAX_WAIT_MILLIS)
                     @Values(min = 0, max = MAX_WAIT_MILLIS, fallback = "0")
@@ -140,90 +168,92 @@ final class TransactionMethods {
             throw Arguments.invalid("transaction", "cannot be read: " + e.getMessage());
         }
         gate.check(signed);
-        TransactionId id = signed.id();
-        Origin from = call.caller().from();
-        Duration wait = Duration.ofMillis(waitMillis);
-        if (waitMillis > 0 && node.blocks().locate(id).isPresent()) {
-            // The block is read on this thread, whose time the caller is charged for.
-            return submitter.await(from, id, wait).thenApply(ending -> submitted(id, ending));
+        // The block is read on this thread, whose time the caller is charged for.
+        Optional<FinalTransaction> found = node.find(signed.id());
+        if (found.isPresent()) {
+            return Report.of(signed.id(), found.get()).answer();
         }
-        if (pace.isPresent() && call.caller().distrust().isPresent()) {
-            admitStranger(pace.get(), from, signed);
-        }
+        Caller caller = call.caller();
+        submitter.admit(caller, signed);
         // All transactions of one body are submitted, and sent to peers, together.
         TransactionBatch batch = call.batch().shared(TransactionBatch.class, TransactionBatch::new, submitter::submit);
-        return submitter.relay(from, signed, batch, wait).thenApply(ending -> submitted(id, ending));
+        TransactionId id = signed.id();
+        BlockTime expiry = signed.expiry();
+        return submitter
+                .relay(caller.from(), signed, batch, Duration.ofMillis(waitMillis))
+                .thenCompose(ending -> submitted(id, expiry, ending, caller));
     }
 
-    private void admitStranger(SubmissionPace strangers, Origin from, Transaction transaction) throws RpcException {
-        if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
-            throw RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "this node's disk is nearly full, so it takes no transactions from other machines: use"
-                                    + " another node, and tell the operator")
-                    .asException();
+    private CompletableFuture<RpcAnswer<Report>> submitted(
+            TransactionId id, BlockTime expiry, Ending ending, Caller caller) {
+        if (ending instanceof Ending.Final done) {
+            return Report.of(id, done.transaction()).answer();
         }
-        ReplicaSnapshot now = node.consensus();
-        if (!strangers.admit(
-                from,
-                StrangerPace.price(transaction),
-                now.head().height(),
-                now.epoch().set())) {
-            throw RpcError.of(
-                            ErrorCode.OVERLOADED,
-                            "callers from other machines submit more than a node without --rpc-token-file takes:"
-                                    + " send it again in some seconds")
-                    .asException();
+        if (ending instanceof Ending.Refused refused
+                && !MAYBE_EXECUTED.contains(refused.refusal().code())) {
+            return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refused.refusal(), id)));
         }
+        lookup.remember(id, expiry);
+        return ending instanceof Ending.Refused
+                        || node.consensus().head().time().isAfter(expiry)
+                ? reads.queue(ReadOptions.DEFAULT, caller, report(id, Optional.of(expiry)))
+                : Report.of(id, TransactionLookup.pending(expiry), Optional.empty())
+                        .answer();
     }
 
-    /** An accepted transaction that is not final in time is reported as pending, not as an error. */
-    private static RpcAnswer<Submitted> submitted(TransactionId id, TransactionSubmitter.Ending ending) {
-        if (ending instanceof TransactionSubmitter.Ending.Refused refused) {
-            return new RpcAnswer.Failure<>(refused(refused.refusal(), id));
-        }
-        Optional<Located> place = ending instanceof TransactionSubmitter.Ending.Final done
-                ? Optional.of(Located.of(id, done.transaction()))
-                : Optional.empty();
-        return new RpcAnswer.Result<>(
-                Submitted.of(id, place), Map.of("txId", id.toString(), "final", place.isPresent()));
-    }
-
-    @RpcFunction(value = "tx.wait", errors = ErrorCode.NOT_FINAL_IN_TIME)
-    @Doc("Answers when a transaction is final, or with NOT_FINAL_IN_TIME.")
-    CompletableFuture<RpcAnswer<Located>> await(
+    @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE)
+    @Doc("Like tx.get, but if the transaction may still execute, answers when it has or when the time is up.")
+    CompletableFuture<RpcAnswer<Report>> await(
             @Doc(ID) TransactionId id,
             @Doc("how long to wait, at most " + MAX_WAIT_MILLIS)
                     @Values(min = 0, max = MAX_WAIT_MILLIS, fallback = "5000")
                     Optional<Long> timeoutMillis,
+            @Doc(EXPIRY) @Values(min = 0) Optional<BlockTime> expiryMillis,
+            ReadOptions options,
             Arguments call) {
         Duration limit = timeoutMillis.map(Duration::ofMillis).orElse(timeout);
-        return submitter.await(call.caller().from(), id, limit).thenApply(ending -> {
-            if (ending instanceof TransactionSubmitter.Ending.Final done) {
-                return new RpcAnswer.Result<>(Located.of(id, done.transaction()));
+        Optional<BlockTime> expiry = lookup.expiry(id).or(() -> expiryMillis);
+        Caller caller = call.caller();
+        return get(id, expiry, options, call).thenCompose(first -> {
+            Status open = expiry.isPresent() ? Status.PENDING : Status.UNKNOWN;
+            if (limit.isZero()
+                    || !(first instanceof RpcAnswer.Result<Report> now
+                            && now.value().status() == open)) {
+                return CompletableFuture.completedFuture(first);
             }
-            return new RpcAnswer.Failure<>(
-                    ending instanceof TransactionSubmitter.Ending.Overloaded ? overloaded() : late(id, limit));
+            return submitter.await(caller.from(), id, limit).thenCompose(ending -> {
+                if (ending instanceof Ending.Final done) {
+                    return Report.of(id, done.transaction()).answer();
+                }
+                return ending instanceof Ending.Overloaded
+                        ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(overloaded()))
+                        : reads.queue(options, caller, report(id, expiry));
+            });
         });
     }
 
-    @RpcFunction(value = "tx.get", errors = ErrorCode.NOT_FOUND)
-    @Doc("The block and the receipt of a final transaction.")
-    Located get(@Doc(ID) TransactionId id) throws RpcException {
+    @RpcFunction(value = "tx.get", errors = ErrorCode.STALE)
+    @Doc(
+            "The status of a transaction: executed, with its block and receipt if the node has them; pending; expired; or unknown.")
+    CompletableFuture<RpcAnswer<Report>> get(
+            @Doc(ID) TransactionId id,
+            @Doc(EXPIRY) @Values(min = 0) Optional<BlockTime> expiryMillis,
+            ReadOptions options,
+            Arguments call) {
+        // An execution never changes, so a stale node may report it too.
         return node.find(id)
-                .map(found -> Located.of(id, found))
-                .orElseThrow(() -> RpcError.of(
-                                ErrorCode.NOT_FOUND, notFound(id, node.blocks().oldest()))
-                        .with("txId", id.toString())
-                        .asException());
+                .map(found -> Report.of(id, found).answer())
+                .orElseGet(() -> reads.read(
+                        options, call.caller(), report(id, lookup.expiry(id).or(() -> expiryMillis))));
     }
 
-    /** What a node whose blocks begin at {@code oldest} can say of a transaction that it does not find. */
-    static String notFound(TransactionId id, Height oldest) {
-        return oldest.number() <= 1
-                ? "no final transaction has the id " + id + "; it may be pending"
-                : "this node has the blocks from height " + oldest + " on, and no transaction in them has the id " + id
-                        + "; it may be pending, or in an older block: ask a node that keeps all blocks";
+    private StateReads.Query<Report> report(TransactionId id, Optional<BlockTime> expiry) {
+        return (state, asOf) -> {
+            Optional<FinalTransaction> found = node.find(id);
+            return found.isPresent()
+                    ? Report.of(id, found.get())
+                    : Report.of(id, lookup.find(id, expiry, state, asOf.timeMillis()), Optional.of(asOf));
+        };
     }
 
     /** The error for a transaction that the mempool refused. */

@@ -1,15 +1,21 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.ErrorCode;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.node.runtime.core.StrangerPace;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
-import io.quorate.node.transport.WorkBudget;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -42,20 +48,32 @@ final class TransactionSubmitter {
     /** Limits the calls that wait for other transactions. Separate, so that they cannot block the node's own. */
     private final SlotPool clientSlots;
 
+    private final Optional<SubmissionPace> pace;
     private final SecureRandom random = new SecureRandom();
+
+    /** Signs empty transactions. Anybody may ask for one, so it must not use the mempool share of the node's account. */
+    private final Signer emptyWriter =
+            SignatureSchemes.ed25519().signer(SignatureSchemes.ed25519().generateSeed(random));
 
     /**
      * Creates a submitter for a node.
      *
      * @param waiting maximum number of calls waiting for the node's own transactions, and the same number for clients'
      */
-    TransactionSubmitter(NodeService node, Workers workers, Clocks clocks, int waiting) {
+    TransactionSubmitter(
+            NodeService node,
+            Workers workers,
+            Clocks clocks,
+            int waiting,
+            ThrottledCalls longAnswers,
+            Optional<SubmissionPace> pace) {
         this.node = node;
         this.workers = workers;
-        this.longAnswers = new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding));
+        this.longAnswers = longAnswers;
         this.clock = clocks.wall();
         this.ownPermits = new Semaphore(waiting);
         this.clientSlots = new SlotPool(waiting, clocks.nanos());
+        this.pace = pace;
     }
 
     /** The outcome of a wait. */
@@ -103,6 +121,45 @@ final class TransactionSubmitter {
         });
         // The caller goes on by reading the state, which must not delay the node's other events.
         return answer.whenCompleteAsync((outcome, fault) -> {}, workers::finish);
+    }
+
+    /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */
+    CompletableFuture<Ending> writeEmpty(Caller caller, Duration timeout) throws RpcException {
+        Transaction empty = sign(emptyWriter, List.of());
+        admit(caller, empty);
+        TransactionBatch batch = new TransactionBatch();
+        CompletableFuture<Ending> ending = relay(caller.from(), empty, batch, timeout);
+        submit(batch);
+        return ending;
+    }
+
+    /** @throws RpcException if the caller may not add this transaction to the chain now */
+    void admit(Caller caller, Transaction transaction) throws RpcException {
+        if (pace.isPresent() && caller.distrust().isPresent()) {
+            admitStranger(pace.get(), caller.from(), transaction);
+        }
+    }
+
+    private void admitStranger(SubmissionPace strangers, Origin from, Transaction transaction) throws RpcException {
+        if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "this node's disk is nearly full, so it takes no transactions from other machines: use"
+                                    + " another node, and tell the operator")
+                    .asException();
+        }
+        ReplicaSnapshot now = node.consensus();
+        if (!strangers.admit(
+                from,
+                StrangerPace.price(transaction),
+                now.head().height(),
+                now.epoch().set())) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "callers from other machines submit more than a node without --rpc-token-file takes:"
+                                    + " send it again in some seconds")
+                    .asException();
+        }
     }
 
     /** Submits a batch. What follows its admission runs on a thread of the RPC. */

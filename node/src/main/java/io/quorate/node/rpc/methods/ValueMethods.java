@@ -15,7 +15,6 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;
-import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.ByteBuffer;
@@ -28,12 +27,12 @@ import java.util.concurrent.CompletableFuture;
 final class ValueMethods {
     private static final String KEY = "the key, up to 256 bytes of UTF-8";
 
-    private final NodeService node;
+    private final StateReads reads;
     private final Signer account;
     private final SignedCalls calls;
 
-    ValueMethods(NodeService node, Signer account, SignedCalls calls) {
-        this.node = node;
+    ValueMethods(StateReads reads, Signer account, SignedCalls calls) {
+        this.reads = reads;
         this.account = account;
         this.calls = calls;
     }
@@ -43,15 +42,21 @@ final class ValueMethods {
             @Doc("the value, if its bytes are UTF-8") Optional<String> value,
             @Doc("the value's bytes") Bytes valueHex,
             @Doc("the key that may change it") PublicKey owner,
-            @Doc("the block that last wrote it") Height height) {}
+            @Doc("the block that last wrote it") Height height,
+            @Doc(AsOf.DOC) AsOf asOf) {}
 
-    @RpcFunction(value = "kv.get", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(
+            value = "kv.get",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
     @Doc("The value of a key.")
-    Value get(@Doc(KEY) @Values(min = 1, max = 256) String key) throws RpcException {
-        ValueView found = new LedgerQueries(node.blocks().state())
-                .value(key)
-                .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(key) + " has no value"));
-        return new Value(key, text(found.value().toBytes()), found.value(), found.owner(), found.height());
+    CompletableFuture<RpcAnswer<Value>> get(
+            @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            ValueView found = new LedgerQueries(state)
+                    .value(key)
+                    .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(key) + " has no value"));
+            return new Value(key, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
+        });
     }
 
     private static Optional<String> text(byte[] bytes) {

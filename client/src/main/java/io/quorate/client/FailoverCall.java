@@ -1,0 +1,242 @@
+package io.quorate.client;
+
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One call, tried at one node after the other until one deadline (consistency.md, Clients). Used once, by one thread. */
+final class FailoverCall {
+    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                    .maxNestingDepth(64)
+                    .maxTokenCount(ReceiptJson.MAX_TOKENS)
+                    .maxStringLength(RpcConnection.MAX_ANSWER_BYTES)
+                    .build()))
+            .build();
+
+    /** The parameter with which a method is asked to wait for a transaction. */
+    private static final Map<String, String> WAITS = Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
+
+    /** The statuses without a receipt that another node may improve on, the least informative first. */
+    private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
+
+    private final Session session;
+    private final Consistency consistency;
+    private final String method;
+    private final MethodKind kind;
+    private final ObjectNode parameters;
+    private final long deadline;
+    private final boolean waits;
+    /** Time that a failed node took is not deducted, so that the next one can still finalize the transaction. */
+    private Duration waitLeft;
+
+    private final List<Exception> failures = new ArrayList<>();
+    /** The failure after which a write may have taken effect. */
+    private Optional<IOException> ambiguous = Optional.empty();
+    /** The most informative incomplete status so far. */
+    private Optional<Reply> best = Optional.empty();
+
+    private record Reply(HttpEndpoint node, JsonNode result) {
+        String status() {
+            return result.path("status").asText();
+        }
+
+        int rank() {
+            return INCOMPLETE.indexOf(status());
+        }
+    }
+
+    /**
+     * Starts the call's clock.
+     *
+     * @param limit maximum time for everything
+     * @param wait how long the nodes together are asked to wait, as far as the limit allows
+     */
+    FailoverCall(
+            Session session,
+            Consistency consistency,
+            String method,
+            ObjectNode parameters,
+            Duration limit,
+            Duration wait) {
+        this.session = session;
+        this.consistency = consistency;
+        this.method = method;
+        this.kind = MethodKind.of(method);
+        this.parameters = parameters.deepCopy();
+        this.deadline = System.nanoTime() + limit.toNanos();
+        this.waitLeft = wait;
+        this.waits = !wait.isZero();
+    }
+
+    static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    JsonNode run() throws RpcErrorException, IOException, InterruptedException {
+        List<HttpEndpoint> nodes = session.inTurn();
+        for (int i = 0; i < nodes.size(); i++) {
+            Optional<JsonNode> result = attempt(nodes.get(i), i == nodes.size() - 1);
+            if (result.isPresent()) {
+                return result.get();
+            }
+            if (until(deadline).isZero()) {
+                break;
+            }
+        }
+        if (best.isEmpty()) {
+            return fail();
+        }
+        Reply reply = best.get();
+        session.prefer(reply.node());
+        // The later nodes failed, and left some of the wait.
+        boolean waitsOn = !failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0;
+        return waitsOn
+                ? attempt(reply.node(), true).orElseGet(() -> best.orElseThrow().result())
+                : reply.result();
+    }
+
+    /** Returns the result, or empty if the next node shall be tried. Only the last node may use all the remaining time. */
+    private Optional<JsonNode> attempt(HttpEndpoint node, boolean last)
+            throws RpcErrorException, IOException, InterruptedException {
+        int parts = last ? 1 : 2;
+        long end = System.nanoTime() + until(deadline).toNanos() / parts;
+        boolean sent = false;
+        try {
+            if (!last && needsProbe()) {
+                var unused =
+                        exchange(node, "system.get_state", recent(object().put("limit", 0), Consistency.BOUNDED), end);
+            }
+            // A node must stop waiting early enough for its answer to arrive.
+            Duration wait = Collections.min(List.of(
+                    waitLeft.dividedBy(parts), until(end).multipliedBy(5).dividedBy(6)));
+            if (waits && WAITS.containsKey(method)) {
+                parameters.put(WAITS.get(method), wait.toMillis());
+            }
+            sent = true;
+            JsonNode result = exchange(
+                    node,
+                    method,
+                    kind == MethodKind.READ ? recent(parameters, consistency) : parameters,
+                    kind.isIdempotent() ? end : deadline);
+            waitLeft = waitLeft.minus(wait);
+            return accept(new Reply(node, result));
+        } catch (RpcErrorException e) {
+            boolean retry =
+                    !sent || (e.isNodeSpecific() && (kind.isIdempotent() || (kind.isWrite() && e.hadNoEffect())));
+            if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
+                throw e;
+            }
+            failures.add(e);
+        } catch (IOException e) {
+            boolean received = sent && !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
+            if (received && !kind.isIdempotent()) {
+                throw e;
+            }
+            if (received && kind.isWrite()) {
+                ambiguous = Optional.of(e);
+            }
+            failures.add(e);
+        }
+        session.avoid(node);
+        return Optional.empty();
+    }
+
+    /** A stale node would accept a write and never finalize it, and would report an old head. A read finds that out. */
+    private boolean needsProbe() {
+        return kind.isWrite() || (method.equals("chain.head") && consistency != Consistency.STALE);
+    }
+
+    private Optional<JsonNode> accept(Reply reply) {
+        boolean incomplete =
+                method.startsWith("tx.") && reply.rank() >= 0 && !reply.result().has("receipt");
+        boolean askedNoMore = !waits && reply.status().equals("PENDING") && best.isEmpty();
+        if (!incomplete || askedNoMore) {
+            session.prefer(reply.node());
+            return Optional.of(reply.result());
+        }
+        if (best.isEmpty() || reply.rank() >= best.get().rank()) {
+            best = Optional.of(reply);
+        }
+        return Optional.empty();
+    }
+
+    /** A later node's refusal must not hide that an earlier one may have taken the write. */
+    private JsonNode fail() throws RpcErrorException, IOException {
+        Exception reported = ambiguous
+                .map(Exception.class::cast)
+                .or(() -> failures.stream()
+                        .filter(RpcErrorException.class::isInstance)
+                        .findFirst())
+                .orElseGet(() -> failures.get(failures.size() - 1));
+        failures.remove(reported);
+        failures.forEach(reported::addSuppressed);
+        if (reported instanceof RpcErrorException error) {
+            throw error;
+        }
+        throw (IOException) reported;
+    }
+
+    /** Adds the options of a read to its parameters. The caller's own {@code consistency} takes precedence. */
+    private ObjectNode recent(ObjectNode read, Consistency level) {
+        String label = read.path("consistency").asText(level.label());
+        if (!label.equals(Consistency.STALE.label())
+                && session.height() > read.path("minHeight").asLong()) {
+            read.put("minHeight", session.height());
+        }
+        return read.put("consistency", label);
+    }
+
+    private JsonNode exchange(HttpEndpoint node, String name, ObjectNode arguments, long end)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode call =
+                object().put("jsonrpc", "2.0").put("id", 1).put("method", name).set("params", arguments);
+        HttpEndpoint.Answer response = node.post(MAPPER.writeValueAsBytes(call), until(end));
+        JsonNode answer = parse(response.status(), response.body());
+        JsonNode error = answer.path("error");
+        if (error.isObject()) {
+            observe(error.path("data"));
+            throw new RpcErrorException(
+                    error.path("code").asInt(), error.path("message").asText("an unknown error"), error.path("data"));
+        }
+        observe(answer.path("result"));
+        return answer.path("result");
+    }
+
+    /** Notes the height of a snapshot that was read, of a write, or of the writes of a batch. */
+    private void observe(JsonNode answer) {
+        if (kind != MethodKind.QUERY) {
+            session.observe(answer.path("asOf").path("height").asLong());
+            session.observe(answer.path("height").asLong());
+            answer.path("results")
+                    .forEach(vote -> session.observe(vote.path("height").asLong()));
+        }
+    }
+
+    private static Duration until(long nanos) {
+        return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
+    }
+
+    private static JsonNode parse(int status, byte[] body) throws IOException {
+        try {
+            JsonNode answer = UntrustedJson.read(MAPPER, body);
+            if (answer.has("result") || answer.path("error").isObject()) {
+                return answer;
+            }
+        } catch (IOException e) {
+            // reported below with the received text
+        }
+        String text = new String(body, StandardCharsets.UTF_8).strip();
+        throw new IOException("HTTP status " + status + (text.isEmpty() || text.length() > 200 ? "" : ": " + text));
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorate.client;
+
+/** What a client may do with the calls of an RPC method. */
+enum MethodKind {
+    /** Reads the state, and takes {@code minHeight} and {@code consistency}. */
+    READ,
+    /** Changes nothing, and is answered however stale the node is. */
+    QUERY,
+    /** Submits a transaction that the client signed, which executes at most once. */
+    SUBMIT,
+    /** Makes the node sign a transaction: a second call would sign a second one. */
+    SIGNED_WRITE,
+    /** Changes the node itself, or is not known here. */
+    OTHER;
+
+    static MethodKind of(String method) {
+        return switch (method) {
+            case "system.get_state", "kv.get", "kv.prove", "chain.receipt", "consensus.grant", "tx.get", "tx.wait" ->
+                READ;
+            case "tx.submit" -> SUBMIT;
+            case "kv.put" -> SIGNED_WRITE;
+            case "net.peers", "rpc.discover" -> QUERY;
+            default -> {
+                if (method.startsWith("system.")) {
+                    yield SIGNED_WRITE;
+                }
+                yield method.startsWith("chain.") || method.startsWith("consensus.") ? QUERY : OTHER;
+            }
+        };
+    }
+
+    boolean isIdempotent() {
+        return this == READ || this == QUERY || this == SUBMIT;
+    }
+
+    boolean isWrite() {
+        return this == SUBMIT || this == SIGNED_WRITE;
+    }
+}

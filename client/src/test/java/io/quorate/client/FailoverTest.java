@@ -1,0 +1,219 @@
+package io.quorate.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.Operation;
+import io.quorate.ledger.state.Bytes;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** consistency.md, Clients: against nodes that answer by a script. */
+@Timeout(120)
+class FailoverTest {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String DOWN = "http://127.0.0.1:1";
+    private static final String STALE = "'error':{'code':-32012,'message':'stale'}";
+    private static final String FULL = "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL'}}";
+    private static final String VALUE = "'result':{'valueHex':'61','asOf':{'height':9,'timeMillis':5}}";
+    private static final String DROP = "";
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final Transaction transaction = new LedgerChain()
+            .transaction(DevelopmentKeys.ALICE.account().signer(), new Operation.RegisterInstance("a"));
+
+    /** @param calls the parameters of all calls except probes */
+    private record Scripted(String url, List<JsonNode> calls) {}
+
+    /** A node that answers probes as a fresh or a stale one does, and other calls in this order; the last answer repeats. */
+    private Scripted node(String... answers) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        List<JsonNode> calls = new CopyOnWriteArrayList<>();
+        server.createContext("/", exchange -> {
+            JsonNode call = JSON.readTree(exchange.getRequestBody());
+            String answer = answers[Math.min(calls.size(), answers.length - 1)];
+            if (!call.path("method").asText().equals("system.get_state")) {
+                calls.add(call.path("params"));
+            } else if (!answer.equals(STALE)) {
+                answer = "'result':{}";
+            }
+            if (!answer.equals(DROP)) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write(("{" + answer.replace('\'', '"') + "}").getBytes(StandardCharsets.UTF_8));
+            }
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return new Scripted("http://127.0.0.1:" + server.getAddress().getPort(), calls);
+    }
+
+    @AfterEach
+    void stop() {
+        servers.forEach(server -> server.stop(0));
+    }
+
+    private String status(String status) {
+        return "'result':{'id':'" + transaction.id() + "','status':'" + status + "'}";
+    }
+
+    private String executed() {
+        return "'result':{'id':'" + transaction.id() + "','status':'EXECUTED','height':7,'receipt':{'ok':true}}";
+    }
+
+    private static JsonNode call(QuorateClient client, String method) throws Exception {
+        return client.connection().call(method, RpcConnection.parameters(), Duration.ZERO);
+    }
+
+    @Test
+    void readsAtTheNextNodeIncludeEarlierWritesAndReads() throws Exception {
+        Scripted first = node(executed(), STALE);
+        Scripted second = node(VALUE);
+        QuorateClient client = QuorateClient.at(first.url(), second.url());
+
+        client.submit(transaction, Duration.ZERO);
+        assertThat(client.get("k"))
+                .isEqualTo(new Reading(Optional.of(Bytes.ofText("a")), new Height(9), new BlockTime(5)));
+        client.with(Consistency.LINEARIZABLE).get("k");
+        client.with(Consistency.STALE).get("k");
+
+        assertThat(second.calls())
+                .extracting(call -> call.path("consistency").asText() + " "
+                        + call.path("minHeight").asLong())
+                .containsExactly("bounded 7", "linearizable 9", "stale 0");
+        assertThat(first.calls())
+                .as("the client stays with the node that answers")
+                .hasSize(2);
+    }
+
+    @Test
+    void aWriteSkipsNodesThatAreStaleOrHaveSentNothing() throws Exception {
+        Scripted stale = node(STALE);
+        QuorateClient client = QuorateClient.at(
+                DOWN,
+                stale.url(),
+                node(FULL).url(),
+                node("'result':{'height':4}").url());
+
+        call(client, "kv.put");
+
+        assertThat(stale.calls()).isEmpty();
+        assertThat(client.connection().height()).isEqualTo(new Height(4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                DROP,
+                "'error':{'code':-32002}",
+                "'error':{'code':-32603}",
+                "'error':{'code':-32005,'data':{'txId':'a'}}",
+                "'error':{'code':-32012,'data':{'txId':'a'}}"
+            })
+    void aCallThatMayHaveTakenEffectIsNotRepeated(String answer) throws Exception {
+        Scripted first = node(answer);
+        Scripted second = node(VALUE);
+        for (String method : List.of("kv.put", "system.quorum.vote", "system.register", "net.ban")) {
+            assertThatThrownBy(() -> call(QuorateClient.at(DOWN, first.url(), second.url()), method))
+                    .isInstanceOfAny(IOException.class, RpcErrorException.class);
+        }
+        assertThat(first.calls()).hasSize(4);
+        assertThat(second.calls()).isEmpty();
+    }
+
+    @Test
+    void theSameTransactionGoesOnFromNodesThatDoNotFinalizeIt() throws Exception {
+        Scripted last = node(executed());
+        QuorateClient client =
+                QuorateClient.at(node(DROP).url(), node(status("PENDING")).url(), last.url());
+
+        assertThat(client.submit(transaction, Duration.ofSeconds(30))).isInstanceOf(Submission.Final.class);
+        assertThat(last.calls().get(0).path("transaction").asText())
+                .isEqualTo(HexFormat.of().formatHex(transaction.bytes()));
+    }
+
+    @Test
+    void aRefusalDoesNotHideThatAnotherNodeMayHaveTheTransaction() throws Exception {
+        Duration wait = Duration.ofSeconds(30);
+        assertThatThrownBy(() ->
+                        QuorateClient.at(node(DROP).url(), node(FULL).url()).submit(transaction, wait))
+                .isInstanceOf(IOException.class);
+        assertThat(QuorateClient.at(node(status("PENDING")).url(), node(FULL).url())
+                        .submit(transaction, wait))
+                .isInstanceOf(Submission.Pending.class);
+    }
+
+    @Test
+    void theMostInformativeStatusIsReturned() throws Exception {
+        assertThat(ask(status("UNKNOWN"), status("UNKNOWN"))).isInstanceOf(Submission.Unknown.class);
+        assertThat(ask(status("UNKNOWN"), status("PENDING"))).isInstanceOf(Submission.Pending.class);
+        assertThat(ask(status("UNKNOWN"), status("EXPIRED"))).isInstanceOf(Submission.Expired.class);
+        assertThat(ask(status("EXECUTED"), status("PENDING"))).isInstanceOf(Submission.Pruned.class);
+        assertThat(ask(status("EXECUTED"), executed())).isInstanceOf(Submission.Final.class);
+    }
+
+    private Submission ask(String first, String second) throws Exception {
+        return QuorateClient.at(node(first).url(), node(second).url()).await(transaction, Duration.ZERO);
+    }
+
+    /** With a timeout for each node, this would take 1,000 s. The request is too long for the buffers of a socket. */
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void nodesThatNeverReadShareOneTimeout(String scheme) throws Exception {
+        try (ServerSocket deaf = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {
+            RpcConnection.Node node =
+                    new RpcConnection.Node(scheme + "://127.0.0.1:" + deaf.getLocalPort(), Optional.empty());
+            RpcConnection connection = new RpcConnection(Collections.nCopies(1_000, node), Duration.ofSeconds(1));
+            assertThatThrownBy(() -> connection.call(
+                            "kv.get", RpcConnection.parameters().put("key", "k".repeat(8 << 20)), Duration.ZERO))
+                    .isInstanceOf(HttpTimeoutException.class);
+        }
+    }
+
+    @Test
+    void anEndlessAnswerEndsAtTheDeadlineOfAView() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread endless = new Thread(() -> {
+                try (Socket socket = server.accept()) {
+                    while (true) {
+                        socket.getOutputStream()
+                                .write("HTTP/1.1 102 Processing\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                    }
+                } catch (IOException e) {
+                    // the client has given up
+                }
+            });
+            endless.start();
+            RpcConnection patient = new RpcConnection(
+                    "http://127.0.0.1:" + server.getLocalPort(), Duration.ofDays(1), Optional.empty());
+            assertThatThrownBy(() -> new QuorateClient(patient.within(Duration.ofMillis(300)))
+                            .await(transaction, Duration.ofMinutes(1)))
+                    .isInstanceOf(HttpTimeoutException.class);
+        }
+    }
+}

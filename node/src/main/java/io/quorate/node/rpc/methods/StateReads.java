@@ -1,0 +1,253 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.node.http.SlotPool;
+import io.quorate.node.observe.Progress;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.ErrorCode;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcJson;
+import io.quorate.node.rpc.ThrottledCalls;
+import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Height;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Runs a query on one durable snapshot of the state that is as recent as the caller requires (consistency.md, Reads).
+ * A read that has to wait blocks no thread, takes one of its client's slots, and resumes on a worker at its client's
+ * cost. Thread-safe.
+ */
+final class StateReads {
+    /** In these states a node expects newer blocks soon, so a read waits for them. */
+    private static final Set<Progress> ADVANCING = EnumSet.of(Progress.STARTING, Progress.CATCHING_UP, Progress.BEHIND);
+
+    private final NodeService node;
+    private final TransactionSubmitter submitter;
+    private final Workers workers;
+    private final ThrottledCalls throttled;
+    private final SlotPool slots;
+    private final Duration timeout;
+    private final HeightWaiters heights;
+
+    /** @param timeout maximum time for all waits of one read */
+    StateReads(
+            NodeService node,
+            TransactionSubmitter submitter,
+            Workers workers,
+            ThrottledCalls throttled,
+            SlotPool slots,
+            Duration timeout) {
+        this.node = node;
+        this.submitter = submitter;
+        this.workers = workers;
+        this.throttled = throttled;
+        this.slots = slots;
+        this.timeout = timeout;
+        this.heights = new HeightWaiters(node);
+    }
+
+    /** Makes an answer from a snapshot, which is closed afterwards. */
+    interface Query<T> {
+        T of(StateSnapshot state, AsOf asOf) throws RpcException;
+    }
+
+    /** Begins a read on the calling thread, which must be one of the RPC. */
+    <T> CompletableFuture<RpcAnswer<T>> read(ReadOptions options, Caller caller, Query<T> query) {
+        Read<T> read = new Read<>(options, caller, query);
+        read.run(read::attempt);
+        return read.answer;
+    }
+
+    /** Queues a read for a worker. Any thread may call this. */
+    <T> CompletableFuture<RpcAnswer<T>> queue(ReadOptions options, Caller caller, Query<T> query) {
+        Read<T> read = new Read<>(options, caller, query);
+        read.resume(read::attempt);
+        return read.answer;
+    }
+
+    private interface Step {
+        void run() throws RpcException;
+    }
+
+    /** One read. Its steps run one after the other; the timeout may end it between two of them. */
+    private final class Read<T> {
+        private final CompletableFuture<RpcAnswer<T>> answer = new CompletableFuture<>();
+        private final Caller caller;
+        private final Query<T> query;
+        private final boolean allowsStale;
+        private boolean needsBarrier;
+        private Height minHeight;
+        private Optional<Future<?>> timer = Optional.empty();
+
+        /** The snapshot while no step uses it. Whoever takes it closes it. */
+        private final AtomicReference<Optional<StateSnapshot>> held = new AtomicReference<>(Optional.empty());
+
+        private volatile Future<?> awaited = answer;
+        private volatile RpcError onTimeout = overloaded();
+
+        Read(ReadOptions options, Caller caller, Query<T> query) {
+            this.caller = caller;
+            this.query = query;
+            // Whoever runs quorate inspect has asked for old data.
+            this.allowsStale = options.allowsStale() || node.progress() == Progress.STOPPED;
+            this.needsBarrier = options.isLinearizable();
+            long ofPeers = allowsStale ? 0 : node.consensus().syncTarget().orElse(0L);
+            this.minHeight = new Height(Math.max(options.minHeight().number(), ofPeers));
+            var unused = answer.whenComplete((done, failure) -> release());
+        }
+
+        void attempt() throws RpcException {
+            BlockHeader head = node.blocks().head().orElseThrow().block().header();
+            boolean tooOld = !allowsStale && node.isOutdated(head);
+            if (tooOld && !ADVANCING.contains(node.progress())) {
+                throw outdated(head).asException();
+            }
+            if (minHeight.isAfter(head.height())) {
+                await(
+                        heights.when(minHeight),
+                        stale("this node has not reached block " + minHeight + withinTimeout()),
+                        this::attempt);
+            } else if (needsBarrier) {
+                writeBarrier();
+            } else if (tooOld) {
+                await(heights.when(head.height().next()), outdated(head), this::attempt);
+            } else {
+                takeSnapshot();
+            }
+        }
+
+        /** A transaction that is made now executes after everything that is final now, on whichever node. */
+        private void writeBarrier() throws RpcException {
+            needsBarrier = false;
+            RpcError late = stale("no quorum confirmed the linearizable read" + withinTimeout());
+            CompletableFuture<Ending> written = submitter.writeEmpty(caller, timeout);
+            await(written.copy(), late, () -> {
+                Ending ending = written.join();
+                if (ending instanceof Ending.Final) {
+                    takeSnapshot();
+                } else if (ending instanceof Ending.Refused refused) {
+                    fail(stale("the empty transaction of the linearizable read was refused ("
+                            + refused.refusal().code() + ")"));
+                } else {
+                    fail(ending instanceof Ending.TimeUp ? late : overloaded());
+                }
+            });
+        }
+
+        private void takeSnapshot() throws RpcException {
+            StateSnapshot state = node.blocks().snapshot();
+            Height height = state.height();
+            held.set(Optional.of(state));
+            if (height.isAfter(node.durable())) {
+                // This snapshot is kept: on a busy node a later one might never be durable when it is taken.
+                await(
+                        heights.when(height),
+                        stale("this node's disk has not synced block " + height + withinTimeout()),
+                        this::query);
+            } else {
+                query();
+            }
+        }
+
+        private void query() {
+            timer.ifPresent(running -> running.cancel(false));
+            held.getAndSet(Optional.empty()).map(this::queryAndClose).ifPresent(answer::complete);
+        }
+
+        private RpcAnswer<T> queryAndClose(StateSnapshot state) {
+            try (state) {
+                Optional<AsOf> asOf = node.blocks()
+                        .header(state.height())
+                        .map(header -> new AsOf(header.height(), header.time(), node.isOutdated(header)));
+                if (asOf.isEmpty()) {
+                    return new RpcAnswer.Failure<>(stale("block " + state.height() + " was pruned during the read"));
+                }
+                try {
+                    return new RpcAnswer.Result<>(query.of(state, asOf.get()));
+                } catch (RpcException e) {
+                    return new RpcAnswer.Failure<>(e.error().with("asOf", RpcJson.of(asOf.get())));
+                }
+            }
+        }
+
+        private void await(CompletableFuture<?> event, RpcError late, Step next) throws RpcException {
+            awaited = event;
+            onTimeout = late;
+            if (timer.isEmpty()) {
+                SlotPool.Slot slot = slots.take(caller.from(), () -> fail(overloaded()))
+                        .orElseThrow(() -> overloaded().asException());
+                slot.use(true);
+                Future<?> running = workers.after(timeout, () -> fail(onTimeout));
+                timer = Optional.of(running);
+                var unused = answer.whenComplete((done, failure) -> {
+                    slot.release();
+                    running.cancel(false);
+                });
+            }
+            var unused = event.whenComplete((done, failure) -> resume(next));
+        }
+
+        void resume(Step next) {
+            if (!answer.isDone()) {
+                onTimeout = overloaded();
+                throttled.run(caller.from(), () -> run(next), () -> fail(overloaded()));
+            }
+        }
+
+        void run(Step step) {
+            try {
+                if (!answer.isDone()) {
+                    step.run();
+                }
+            } catch (RpcException e) {
+                fail(e.error());
+            } catch (RuntimeException | Error e) {
+                answer.completeExceptionally(e); // the caller must get a response
+            }
+            if (answer.isDone()) {
+                release(); // the timeout may have come during the step
+            }
+        }
+
+        private void fail(RpcError error) {
+            answer.complete(new RpcAnswer.Failure<>(error));
+        }
+
+        private void release() {
+            awaited.cancel(false);
+            held.getAndSet(Optional.empty()).ifPresent(StateSnapshot::close);
+        }
+    }
+
+    private String withinTimeout() {
+        return " within " + timeout.toMillis() + " ms";
+    }
+
+    private static RpcError outdated(BlockHeader head) {
+        return RpcError.of(
+                ErrorCode.STALE,
+                "this node is stale: its newest final block, " + head.height() + ", is from "
+                        + Instant.ofEpochMilli(head.time().millis())
+                        + "; ask another node, or read with consistency \"stale\"");
+    }
+
+    static RpcError stale(String reason) {
+        return RpcError.of(ErrorCode.STALE, reason + ": retry, or ask another node");
+    }
+
+    private static RpcError overloaded() {
+        return RpcError.of(ErrorCode.OVERLOADED, "too many calls are waiting: retry later");
+    }
+}

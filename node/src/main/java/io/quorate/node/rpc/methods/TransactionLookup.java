@@ -1,0 +1,115 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.ledger.window.TransactionWindow;
+import io.quorate.node.memory.BoundedMap;
+import io.quorate.node.rpc.ErrorCode;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** Finds out what became of a transaction that is in none of the node's blocks (consistency.md, Transactions). Thread-safe. */
+final class TransactionLookup {
+    /** Beyond this number the oldest expiry is forgotten, and the caller has to give it. */
+    private static final int REMEMBERED = 16_384;
+
+    private final NodeService node;
+    private final Map<TransactionId, BlockTime> expiries = Collections.synchronizedMap(BoundedMap.ofNewest(REMEMBERED));
+    private final Semaphore scanPermit;
+
+    enum Status {
+        EXECUTED,
+        PENDING,
+        EXPIRED,
+        UNKNOWN
+    }
+
+    record Finding(Status status, String reason) {}
+
+    /** @param scanPermit held while the transaction ids of an hour are read */
+    TransactionLookup(NodeService node, Semaphore scanPermit) {
+        this.node = node;
+        this.scanPermit = scanPermit;
+    }
+
+    /** Remembers the expiry of a transaction whose sender will ask again. */
+    void remember(TransactionId id, BlockTime expiry) {
+        expiries.put(id, expiry);
+    }
+
+    Optional<BlockTime> expiry(TransactionId id) {
+        return Optional.ofNullable(expiries.get(id));
+    }
+
+    /**
+     * The status as of a snapshot. The caller has searched the blocks after it took the snapshot.
+     *
+     * @param now the time of the snapshot's block
+     * @throws RpcException if the ids have to be scanned, and another call does so now
+     */
+    Finding find(TransactionId id, Optional<BlockTime> expiry, ReadableState state, BlockTime now) throws RpcException {
+        Finding pruned = new Finding(
+                Status.EXECUTED,
+                "it was executed in a block that this node does not have: an archive node has its result");
+        if (TransactionWindow.knows(state, id)) {
+            return pruned;
+        }
+        if (expiry.isEmpty()) {
+            return new Finding(
+                    Status.UNKNOWN,
+                    "it is in no block from height " + node.blocks().oldest()
+                            + " on, and this node does not know its expiry: give the expiry to learn more");
+        }
+        if (!now.isAfter(expiry.get())) {
+            return pending(expiry.get());
+        }
+        if (!hasAllBlocksFor(expiry.get())) {
+            if (scan(state, id)) {
+                return pruned;
+            }
+            if (!TransactionWindow.covers(state, expiry.get())) {
+                return new Finding(
+                        Status.UNKNOWN,
+                        "it can no longer execute, but may have in a block that this node does not have: ask an archive node");
+            }
+        }
+        return new Finding(Status.EXPIRED, "it was not executed until its expiry, and never will be");
+    }
+
+    static Finding pending(BlockTime expiry) {
+        return new Finding(Status.PENDING, "it may execute until " + Instant.ofEpochMilli(expiry.millis()));
+    }
+
+    /** Whether the node has every block in which a transaction with this expiry could execute. */
+    private boolean hasAllBlocksFor(BlockTime expiry) {
+        Height oldest = node.blocks().oldest();
+        // A restarted chain inherits the effects of blocks that it never had.
+        return (oldest.equals(Height.ZERO) && node.genesis().restart().isEmpty())
+                || node.blocks()
+                        .header(oldest)
+                        .filter(first -> expiry.isAfter(first.time().plus(TransactionWindow.MAX_AHEAD)))
+                        .isPresent();
+    }
+
+    private boolean scan(ReadableState state, TransactionId id) throws RpcException {
+        if (!scanPermit.tryAcquire()) {
+            throw RpcError.of(
+                            ErrorCode.OVERLOADED,
+                            "the node is searching for another expired transaction: retry in a moment")
+                    .asException();
+        }
+        try {
+            return TransactionWindow.listsExpired(state, id);
+        } finally {
+            scanPermit.release();
+        }
+    }
+}

@@ -194,7 +194,7 @@ public final class SnapshotService implements AutoCloseable {
         }
     }
 
-    /** The server only reads. Damaged data fails one request, and must not let a peer stop the node. */
+    /** The server only reads. So no error of it may let a peer stop the node. */
     private void serving(Runnable action) {
         try {
             action.run();

@@ -17,6 +17,7 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainReceipt.Step;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * Serves snapshots to peers, within the quota of each. It holds the newest snapshot, and older ones under a lease that each
  * request renews. {@link Retention} keeps the blocks after all of them.
  *
- * <p>A deterministic step machine, owned by one thread. After an exception of the store it remains usable.
+ * <p>A deterministic step machine, owned by one thread. Damaged data fails only the request that reads it.
  */
 public final class SnapshotServer implements AutoCloseable {
     /** Time for a peer to install a snapshot and fetch the blocks after it: 60 s. */
@@ -106,7 +107,7 @@ public final class SnapshotServer implements AutoCloseable {
         Optional.ofNullable(snapshots.get(newest)).ifPresent(held -> held.supersededAt = ticks);
         newest = head.block().height();
         try {
-            proofs.path(head.block().header(), head.epoch())
+            BlockStore.ifReadable(() -> proofs.path(head.block().header(), head.epoch()))
                     .ifPresent(path -> snapshots.put(
                             newest,
                             new Held(new Offer(path, head.block(), head.epoch().set()), state)));
@@ -180,7 +181,14 @@ public final class SnapshotServer implements AutoCloseable {
         boolean isTrusted = trusted.test(peer);
         if (quota.take(peer, isTrusted, REQUEST_COST_BYTES)) {
             long before = cpuNanos.getAsLong();
-            byte[] bytes = SnapshotContent.encode(reply.get());
+            byte[] bytes;
+            try {
+                bytes = SnapshotContent.encode(reply.get());
+            } catch (StorageException e) {
+                // The store reports the damage, and the peer turns to another server.
+                quota.charge(peer, isTrusted, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE);
+                return;
+            }
             quota.charge(peer, isTrusted, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE));
             if (bytes.length <= SnapshotMessage.MAX_BYTES) {
                 network.send(peer, new SnapshotMessage(bytes));

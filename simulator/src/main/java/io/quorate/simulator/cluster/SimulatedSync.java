@@ -145,14 +145,14 @@ final class SimulatedSync {
                 new SnapshotSync(
                         config,
                         world.scheme(),
-                        store,
+                        node.history(),
                         restoration,
                         network,
                         peer -> false,
                         key -> world.keys().validator(key) == node.validator()),
-                new SnapshotServer(config, store, LAYOUT, faultyServer, peer -> true, () -> 0),
-                new SnapshotPolicy(store, world.genesis(), settings.snapshotInterval(), tick),
-                new Retention(store, world.genesis(), settings.kept(), 1)));
+                new SnapshotServer(config, node.history(), LAYOUT, faultyServer, peer -> true, () -> 0),
+                new SnapshotPolicy(node.history(), world.genesis(), settings.snapshotInterval(), tick),
+                new Retention(node.history(), world.genesis(), settings.kept(), 1)));
         takeSnapshot();
         node.after(tickMicros, this::tick);
     }

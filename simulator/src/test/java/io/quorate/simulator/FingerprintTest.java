@@ -3,7 +3,6 @@ package io.quorate.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.simulator.fleet.RandomMix;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -19,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** A seed gives the same run on every Java runtime. It depends neither on hash order nor on compiler arithmetic. */
 class FingerprintTest {
-    /** Large and small scenarios, with and without the faults added later. */
-    private static final List<Long> SEEDS = List.of(5L, 500_003L, RandomMix.SMALL + 3, RandomMix.SMALL + 500_003);
+    private static final List<Long> SEEDS = List.of(1L, 2L, 3L, 4L);
 
     private static final String OTHER_JAVA = "QUORATE_OTHER_JAVA_HOME";
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);

@@ -6,143 +6,118 @@ import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
-import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
- * Derives a random scenario from a seed: validators, network, faults and Byzantine behaviors. The Byzantine power is
- * always below a third.
+ * Derives a random scenario from a seed: validators, network, faults and Byzantine behaviors. Every seed draws from all
+ * kinds. The Byzantine power is always below a third.
+ *
+ * <p>A seed may mean another scenario in another build. Tests that need a particular scenario store it.
  */
 public final class RandomMix {
-    /** First seed of the small and dense scenarios of {@link SmallMix}. */
-    public static final long SMALL = 1_000_000_000_000L;
+    /** Behaviors that a single protocol rule prevents. They are drawn more often. */
+    private static final List<CharacterKind> SUBTLE =
+            List.of(CharacterKind.STALE_PARENT, CharacterKind.WITHHOLD, CharacterKind.EQUIVOCATE_TO_ONE);
 
-    private static final int SMALLEST = 4;
-    private static final int LARGEST = 10;
-    /** Minimum duration of a view, used to place faults. */
-    private static final long VIEW_MILLIS = 30;
+    private final SeededRandom random;
 
-    private RandomMix() {}
+    /** Half of the scenarios are dense: few nodes, short epochs and short faults, so that more events coincide. */
+    private final boolean dense;
+
+    private RandomMix(long seed) {
+        random = SeededRandom.of(seed, "scenario");
+        dense = random.happens(0.5);
+    }
 
     /** The scenario of a seed, with a number of views before the network heals. */
     public static Scenario of(long seed, long views) {
-        if (seed >= SMALL) {
-            return SmallMix.of(seed, views);
+        return new RandomMix(seed).scenario(seed, views);
+    }
+
+    private Scenario scenario(long seed, long views) {
+        List<Long> powers = powers();
+        FaultBudget budget = new FaultBudget(powers);
+        // Without Byzantine validators, the budget is left to nodes that lose their disks.
+        List<ByzantineValidator> byzantine = random.happens(0.4) ? List.of() : byzantine(powers, budget);
+        Chain chain = chain();
+        return new Scenario(
+                seed,
+                powers,
+                byzantine,
+                new Conditions(delays(chain), share(0.35, 0.2), share(0.25, 0.2), share(0.25, 0.1)),
+                new RandomFaults(seed, views, dense, budget).all(),
+                chain,
+                new ClientLoad(false, random.happens(0.05) ? 0 : random.between(2, 60), random.happens(0.7)),
+                views,
+                0,
+                random.happens(0.25) ? 0 : random.between(1L, 20_000L),
+                random.happens(0.4));
+    }
+
+    private List<Long> powers() {
+        int nodes = random.happens(0.05) ? random.between(1, 3) : random.between(4, dense ? 5 : 10);
+        long largest = random.happens(0.55) ? 1 : 5;
+        return IntStream.range(0, nodes)
+                .mapToObj(node -> random.between(1L, largest))
+                .toList();
+    }
+
+    private List<ByzantineValidator> byzantine(List<Long> powers, FaultBudget budget) {
+        List<Integer> candidates = new ArrayList<>(budget.untouched(random));
+        if (dense) {
+            // The least powerful first, so that there are as many as possible.
+            candidates.sort(Comparator.comparing(powers::get));
         }
-        SeededRandom random = SeededRandom.of(seed, "scenario");
-        List<Long> powers = powers(random);
-        SortedSet<Integer> bad = bad(random, powers);
-        List<ByzantineValidator> faulty = new ArrayList<>();
-        TreeSet<Integer> damaged = new TreeSet<>();
-        for (int node : bad) {
-            if (random.happens(0.1)) {
-                damaged.add(node);
-            } else {
-                faulty.add(new ByzantineValidator(node, characters(random)));
+        boolean coalition = random.happens(0.3);
+        List<CharacterKind> common = characters();
+        List<ByzantineValidator> byzantine = new ArrayList<>();
+        for (int node : candidates) {
+            if (random.happens(0.9) && budget.tryFail(node)) {
+                byzantine.add(new ByzantineValidator(node, coalition ? common : characters()));
             }
         }
-        Conditions conditions = new Conditions(
-                delays(random),
-                random.happens(0.4) ? random.fraction() * 0.2 : 0,
-                random.happens(0.3) ? random.fraction() * 0.2 : 0,
-                random.happens(0.3) ? random.fraction() * 0.1 : 0);
-        List<Fault> faults = new ArrayList<>();
-        long horizon = views * VIEW_MILLIS;
-        damaged.forEach(node -> faults.add(new Fault.BitRot(random.below(horizon), node)));
-        int count = random.happens(0.15) ? 0 : random.between(1, 12);
-        for (int i = 0; i < count; i++) {
-            faults.add(fault(random, powers.size(), horizon));
-        }
-        Chain chain = new Chain(
-                250, random.happens(0.5) ? 1_000 : random.between(50L, 1_000L), random.between(1_500L, 20_000L));
-        ClientLoad clientLoad = new ClientLoad(false, random.happens(0.1) ? 0 : random.between(2, 60));
-        Scenario drawn = new Scenario(seed, powers, faulty, conditions, faults, chain, clientLoad, views);
-        return seed < LaterMix.FIRST_SEED ? drawn : LaterMix.to(drawn, horizon);
+        byzantine.sort(Comparator.comparingInt(ByzantineValidator::node));
+        return byzantine;
     }
 
-    private static List<Long> powers(SeededRandom random) {
-        int nodes = random.happens(0.1) ? random.between(1, 3) : random.between(SMALLEST, LARGEST);
-        boolean equal = random.happens(0.6);
-        List<Long> powers = new ArrayList<>();
-        for (int i = 0; i < nodes; i++) {
-            powers.add(equal ? 1L : random.between(1L, 5L));
-        }
-        return powers;
-    }
-
-    /** Nodes that are Byzantine or break down for good. Their power is below a third. */
-    private static SortedSet<Integer> bad(SeededRandom random, List<Long> powers) {
-        long total = powers.stream().mapToLong(Long::longValue).sum();
-        TreeSet<Integer> bad = new TreeSet<>();
-        long power = 0;
-        for (int tries = random.happens(0.1) ? 0 : powers.size(); tries > 0; tries--) {
-            int node = random.below(powers.size());
-            if (!bad.contains(node) && 3 * (power + powers.get(node)) < total) {
-                bad.add(node);
-                power += powers.get(node);
-            }
-        }
-        return bad;
-    }
-
-    private static List<CharacterKind> characters(SeededRandom random) {
+    private List<CharacterKind> characters() {
         List<CharacterKind> characters = new ArrayList<>();
-        characters.add(random.pick(LaterMix.EARLIER));
-        while (random.happens(0.25)) {
-            CharacterKind more = random.pick(LaterMix.EARLIER);
-            if (!characters.contains(more)) {
-                characters.add(more);
-            }
+        do {
+            characters.add(random.pick(random.happens(0.15) ? SUBTLE : List.of(CharacterKind.values())));
+        } while (random.happens(0.3));
+        return characters.stream().distinct().toList();
+    }
+
+    private Chain chain() {
+        return dense
+                ? new Chain(100, random.between(40L, 200L), random.between(300L, 3_000L))
+                : new Chain(
+                        250,
+                        random.happens(0.5) ? 1_000 : random.between(50L, 1_000L),
+                        random.between(1_500L, 20_000L));
+    }
+
+    private Delays delays(Chain chain) {
+        long delta = chain.deltaMillis();
+        if (dense && random.happens(0.1)) {
+            // consensus.md, Timers: longer than 3 Delta, so that views succeed only after timeouts have grown
+            return new Delays(Delays.Kind.UNIFORM, 3_200 * delta, 4_000 * delta);
         }
-        return characters;
-    }
-
-    private static Delays delays(SeededRandom random) {
-        return switch (random.below(4)) {
-            case 0 -> Delays.WAN;
-            case 1 -> new Delays(Delays.Kind.UNIFORM, 1_000, random.between(5_000L, 150_000L));
-            default -> Delays.LAN;
-        };
-    }
-
-    private static Fault fault(SeededRandom random, int nodes, long horizon) {
-        long from = random.below(horizon);
-        long until = from + random.between(100L, 15_000L);
-        int node = random.below(nodes);
-        int other = random.below(nodes);
-        return switch (random.below(12)) {
-            case 0, 1 ->
-                new Fault.Partition(from, until, sides(random, nodes, random.between(2, 3)), random.happens(0.5));
-            case 2 -> new Fault.OneWay(from, until, node, other);
-            case 3 -> new Fault.Flapping(from, until, node, other, random.between(20L, 1_000L));
-            case 4 -> new Fault.SlowPeer(from, until, node, random.between(50L, 2_000L));
-            case 5 -> new Fault.Narrow(from, until, node, random.between(2_000L, 200_000L));
-            case 6, 7 ->
-                new Fault.Crash(from, node, random.below(40), random.happens(0.5), random.between(10L, 8_000L));
-            case 8 -> new Fault.PowerCut(from, random.between(10L, 3_000L));
-            case 9 ->
-                random.happens(0.5)
-                        ? new Fault.ClockJump(from, node, random.between(-10_000L, 10_000L))
-                        : new Fault.ClockDrift(from, node, random.between(-50_000, 50_000));
-            case 10 ->
-                random.happens(0.5)
-                        ? new Fault.SlowDisk(from, until, node, random.between(5L, 800L))
-                        : new Fault.DiskFull(from, node, random.between(100L, 5_000L));
-            default -> new Fault.Burst(from, node, random.between(10, 300));
-        };
-    }
-
-    /** Puts each node on one of {@code count} sides of a partition. */
-    static List<Integer> sides(SeededRandom random, int nodes, int count) {
-        List<Integer> sides = new ArrayList<>();
-        for (int i = 0; i < nodes; i++) {
-            sides.add(random.below(count));
+        if (!dense && random.happens(0.25)) {
+            return Delays.WAN;
         }
-        return sides;
+        return random.happens(0.5)
+                ? Delays.LAN
+                : new Delays(Delays.Kind.UNIFORM, 1_000, random.between(5_000L, 800 * delta));
+    }
+
+    /** With some probability a share of the messages up to a maximum, otherwise 0. */
+    private double share(double probability, double maximum) {
+        return random.happens(probability) ? random.fraction() * maximum : 0;
     }
 }

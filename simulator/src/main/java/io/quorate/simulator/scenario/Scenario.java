@@ -135,6 +135,22 @@ public record Scenario(
                 doppelgangerCheck);
     }
 
+    /** This scenario with another seed: the same faults, with other message delays and clients. */
+    public Scenario withSeed(long other) {
+        return new Scenario(
+                other,
+                powers,
+                faulty,
+                conditions,
+                faults,
+                chain,
+                clientLoad,
+                views,
+                leastMillis,
+                busyMicros,
+                doppelgangerCheck);
+    }
+
     /** This scenario with another number of views before the network heals. */
     public Scenario withViews(long count) {
         return new Scenario(

@@ -4,12 +4,11 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.types.Message;
-import io.quorate.simulator.Corpus;
 import io.quorate.simulator.Simulation;
+import io.quorate.simulator.StoredScenarios;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.Chain;
@@ -21,30 +20,25 @@ import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Each planted bug is caught by a seed of the fixed corpus, and breaks the expected invariant there. {@code
- * -Dplanted.only=RELAY_OFF,FETCH_OFF} selects bugs. {@code -Dplanted.all=true} searches {@code -Dplanted.seeds=300}
- * small seeds for the first one that reveals each bug, and prints the broken invariant. Each build plants a
- * quarter of the bugs, and {@code -Dcorpus=all} all.
- */
+/** Each planted bug breaks the expected invariant in a scenario that passes without the bug. */
 class PlantedBugsTest {
-    private static final int SEEDS = Integer.getInteger("planted.seeds", 300);
-    private static final boolean ALL = Boolean.getBoolean("planted.all");
-    private static final String ONLY = System.getProperty("planted.only", "");
+    /** Any change of the protocol shifts the timing of a run, so a stored scenario is tried with this many seeds. */
+    private static final int TIMINGS = 200;
 
-    /** The invariant that each bug breaks first, and a small seed that shows it. */
+    /** The invariant that each bug breaks first, and the number of a stored scenario that shows it. */
     private static final Map<PlantedBug, Catch> KNOWN = Map.ofEntries(
             entry(PlantedBug.QUORUM_OFF_BY_ONE, new Catch(Invariant.QUORUM, 0)),
             entry(PlantedBug.QUORUM_BY_COUNT, new Catch(Invariant.QUORUM, 1)),
@@ -91,7 +85,7 @@ class PlantedBugsTest {
             entry(PlantedBug.COMPARES_NOTHING, new Catch(Invariant.LINEARIZABLE, 0)),
             entry(PlantedBug.VOTES_COUNT_AGAIN, new Catch(Invariant.DECISIONS, 0)));
 
-    /** Bugs that no seed of the corpus reveals. They have their own scenarios below. */
+    /** Bugs with scenarios of their own below. */
     private static final Set<PlantedBug> DESIGNED = Set.of(
             PlantedBug.PARENT_UNCHECKED,
             PlantedBug.MEMPOOL_WITHOUT_LIMIT,
@@ -102,43 +96,30 @@ class PlantedBugsTest {
             PlantedBug.TOLD_VOTES_IGNORED,
             PlantedBug.TOLD_VOTES_NOT_WRITTEN);
 
-    private record Catch(Invariant by, long seed) {}
+    private record Catch(Invariant by, int scenario) {}
 
-    @Test
-    void everyPlantedBugIsCaught() {
-        List<String> table = new ArrayList<>();
-        Map<PlantedBug, Catch> caught = new EnumMap<>(PlantedBug.class);
-        List<PlantedBug> planted = Stream.of(PlantedBug.values())
-                .filter(bug -> !DESIGNED.contains(bug))
-                .filter(bug -> ONLY.isEmpty()
-                        ? ALL || Corpus.isChosen(bug.name().hashCode())
-                        : List.of(ONLY.split(",")).contains(bug.name()))
-                .toList();
-        for (PlantedBug bug : planted) {
-            Optional<Catch> found = hunt(bug);
-            found.ifPresent(one -> caught.put(bug, one));
-            table.add(String.format(
-                    "| %s | %s | %s |",
-                    bug.description(),
-                    found.map(one -> one.by().text()).orElse("nothing"),
-                    found.map(one -> Long.toString(one.seed() + 1)).orElse("none")));
-        }
-        System.out.println("| planted bug | caught since | seeds |\n|---|---|---|\n" + String.join("\n", table));
-        Map<PlantedBug, Catch> known = new EnumMap<>(KNOWN);
-        known.keySet().retainAll(planted);
-        if (ALL) {
-            assertThat(caught).as("bugs that %s seeds show", SEEDS).containsOnlyKeys(known.keySet());
-        } else {
-            assertThat(caught).as("the seed and invariant of each bug").isEqualTo(known);
-        }
+    static Stream<PlantedBug> bugsWithStoredScenarios() {
+        return Stream.of(PlantedBug.values()).filter(bug -> !DESIGNED.contains(bug));
     }
 
-    @Test
-    void theKnownSeedsAreInTheCorpus() {
-        assertThat(KNOWN).hasSize(PlantedBug.values().length - DESIGNED.size());
-        assertThat(KNOWN.keySet()).doesNotContainAnyElementsOf(DESIGNED);
-        assertThat(KNOWN.values().stream().map(Catch::seed))
-                .isSubsetOf(Corpus.small().boxed().toList());
+    @ParameterizedTest
+    @MethodSource("bugsWithStoredScenarios")
+    @Tag("full")
+    void everyPlantedBugIsCaught(PlantedBug bug) {
+        Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.name());
+        Scenario stored = StoredScenarios.read("planted/" + known.scenario());
+        assertCaughtByOneOf(
+                bug,
+                known.by()::equals,
+                LongStream.range(0, TIMINGS).mapToObj(timing -> stored.withSeed(stored.seed() + timing)));
+    }
+
+    /** Tests the generator: a soak would find each of these bugs. */
+    @ParameterizedTest
+    @MethodSource("bugsWithStoredScenarios")
+    @Tag("exhaustive")
+    void randomScenariosRevealEveryPlantedBug(PlantedBug bug) {
+        assertCaughtByOneOf(bug, any -> true, LongStream.range(0, 5_000).mapToObj(seed -> RandomMix.of(seed, 24)));
     }
 
     /** A Byzantine validator whose headers and parent views name different blocks, on a network with slow finality. */
@@ -233,36 +214,25 @@ class PlantedBugsTest {
         }
     }
 
-    /**
-     * The first seed that fails with the bug. Without the bug it succeeds: CorpusTest runs all known seeds, and this
-     * test any other.
-     */
-    private static Optional<Catch> hunt(PlantedBug bug) {
-        Optional<Catch> caught = huntPlanted(bug);
-        if (ALL) {
-            caught.ifPresent(by -> assertThat(run(by.seed()).violation())
-                    .as("seed %s reveals %s, so it must succeed without the bug", by.seed(), bug)
-                    .isEmpty());
-        }
-        return caught;
-    }
-
-    private static Optional<Catch> huntPlanted(PlantedBug bug) {
+    private static void assertCaughtByOneOf(PlantedBug bug, Predicate<Invariant> by, Stream<Scenario> scenarios) {
+        Scenario revealing;
         PlantedBug.Planted planted = bug.plant();
         try {
-            LongStream seeds = ALL
-                    ? LongStream.range(0, SEEDS)
-                    : LongStream.of(Objects.requireNonNull(KNOWN.get(bug)).seed());
-            return seeds.mapToObj(seed -> run(seed).violation().map(found -> new Catch(found.invariant(), seed)))
-                    .flatMap(Optional::stream)
-                    .findFirst();
+            revealing = scenarios
+                    .filter(scenario -> Simulation.run(scenario, new MessageLimit())
+                            .violation()
+                            .map(Violation::invariant)
+                            .filter(by)
+                            .isPresent())
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("no scenario reveals that " + bug.description()));
         } finally {
             planted.close();
         }
-    }
-
-    private static RunResult run(long seed) {
-        return Simulation.run(RandomMix.of(Corpus.seed(seed), Corpus.SMALL_VIEWS), new MessageLimit());
+        System.out.println("seed " + revealing.seed() + " reveals " + bug);
+        assertThat(Simulation.run(revealing).violation())
+                .as("seed %s without the bug", revealing.seed())
+                .isEmpty();
     }
 
     /** Ends a run after many messages, since a bug may keep it from ending. */

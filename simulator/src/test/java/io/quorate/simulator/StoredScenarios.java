@@ -1,0 +1,65 @@
+package io.quorate.simulator;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.quorate.simulator.scenario.Fault;
+import io.quorate.simulator.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Scenarios as JSON files. Unlike a seed, a file keeps its meaning when the generator changes. */
+public final class StoredScenarios {
+    private static final Path HOME = Path.of("src", "test", "scenarios");
+    private static final String SUFFIX = ".json";
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(new Jdk8Module())
+            .addMixIn(Fault.class, Typed.class)
+            .registerSubtypes(faultKinds().toArray(Class<?>[]::new))
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .build();
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "fault")
+    private interface Typed {}
+
+    private StoredScenarios() {}
+
+    /** All kinds of {@link Fault}. */
+    static Stream<Class<?>> faultKinds() {
+        return Stream.of(Fault.class.getDeclaredClasses())
+                .filter(kind -> kind.isRecord() && Fault.class.isAssignableFrom(kind));
+    }
+
+    /** The names of the scenarios in a directory, each as {@code directory/name}. */
+    static List<String> in(String directory) throws IOException {
+        try (Stream<Path> files = Files.list(HOME.resolve(directory))) {
+            return files.map(file -> HOME.relativize(file).toString().replace(SUFFIX, ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Reads the scenario {@code directory/name}. */
+    public static Scenario read(String name) {
+        try {
+            return JSON.readValue(HOME.resolve(name + SUFFIX).toFile(), Scenario.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes a scenario, with a line for each fault. */
+    static void write(String name, Scenario scenario) throws IOException {
+        String json = JSON.writeValueAsString(scenario)
+                .replaceAll("\"(faulty|conditions|faults|chain|clientLoad|views)\":", "\n $0")
+                .replace("{\"fault\":", "\n  {\"fault\":");
+        Files.writeString(HOME.resolve(name + SUFFIX), json + "\n");
+    }
+}

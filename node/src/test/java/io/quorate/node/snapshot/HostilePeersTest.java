@@ -97,6 +97,7 @@ class HostilePeersTest {
         Server slow = node.validator(1);
         slow.reply = ScriptedSync.offering(sample.offer(SnapshotSample.HEIGHT.next()));
         slow.delayTicks = 19;
+slow.reconnects = true;
         node.validator(2);
 
         assertThat(node.run(80)).isEqualTo(RESTORED);

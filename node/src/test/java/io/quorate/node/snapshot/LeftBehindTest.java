@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.node.snapshot.ScriptedSync.Server;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.SyncStatus.Obstacle;
+import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -111,6 +114,20 @@ class LeftBehindTest {
     }
 
     @Test
+void anArchiveNodeThatHasJoinedKeepsItsHistoryThoughItsOptionsStayTheSame() {
+node.history = SyncConfig.History.KEEP_ONCE_SYNCED;
+node.eachTick = () -> {
+if (node.store.height().equals(node.store.oldest())) {
+Block next = Block.of(node.sample.header(new Height(8), node.now, node.store.head().orElseThrow().block().id()), List.of());
+node.store.commit(new Commit(next, List.of(), StateChanges.NONE, List.of(), Optional.empty(), Optional.empty(), List.of()));
+}
+};
+
+assertThat(node.run(60)).isEqualTo(blocked(Obstacle.ARCHIVE));
+assertThat(node.run(60)).as("after a restart").isEqualTo(blocked(Obstacle.ARCHIVE));
+}
+
+@Test
     void noSnapshotAboveTheHaltHeightIsUsed() {
         node.haltHeight = Optional.of(new Height(100));
 

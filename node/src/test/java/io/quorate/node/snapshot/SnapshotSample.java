@@ -110,14 +110,16 @@ final class SnapshotSample {
         return new MemorySortedState(state);
     }
 
-    BlockHeader header(Height height, BlockTime time) {
+    BlockHeader header(Height height, BlockTime time) { return header(height, time, new BlockId(genesis.validators().hash())); }
+
+BlockHeader header(Height height, BlockTime time, BlockId parent) {
         Hash set = genesis.validators().hash();
         return new BlockHeader(
                 BlockHeader.VERSION,
                 genesis.chain(),
                 new Epoch(1),
                 height,
-                new BlockId(set),
+                parent,
                 new ValidatorIndex(0),
                 time,
                 0,

@@ -33,6 +33,8 @@ final class OfferRound {
     private static final int TIMEOUT_TICKS = 120;
     /** An offer holds a block. Beyond this number, the least preferred is dropped. */
     private static final int MAX_CANDIDATES = 8;
+/** Known peers are tried this often before an offer that only untrusted peers make. */
+private static final int UNTRUSTED_HANDICAP = 2;
 
     private final SyncPeers peers;
     private final ReceiptVerifier verifier;
@@ -150,7 +152,7 @@ final class OfferRound {
     private Comparator<Candidate> preference() {
         return Comparator.comparing(Candidate::anchored)
                 .thenComparingInt(candidate -> -servers(candidate).stream()
-                        .mapToInt(peer -> peers.failures(peer) + (isKnown(candidate, peer) ? 0 : 2))
+                        .mapToInt(peer -> peers.attempts(setOf(candidate), peer) + (isKnown(candidate, peer) ? 0 : UNTRUSTED_HANDICAP))
                         .min()
                         .orElse(Integer.MAX_VALUE))
                 .thenComparing(candidate -> candidate.height().equals(query.staged()))
@@ -164,7 +166,7 @@ final class OfferRound {
         List<PeerId> connected = candidate.servers().stream().filter(peers::has).toList();
         List<PeerId> known =
                 connected.stream().filter(peer -> isKnown(candidate, peer)).toList();
-        return known.stream().allMatch(peer -> peers.failures(peer) > 0) ? connected : known;
+        return known.stream().allMatch(peer -> peers.attempts(setOf(candidate), peer) > 0) ? connected : known;
     }
 
     private boolean isKnown(Candidate candidate, PeerId peer) {

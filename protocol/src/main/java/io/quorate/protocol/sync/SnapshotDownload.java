@@ -77,10 +77,7 @@ final class SnapshotDownload {
         return !servers.isEmpty();
     }
 
-    /** Gives up all servers. */
-    void abort() {
-        List.copyOf(servers.values()).forEach(this::drop);
-    }
+    
 
     void onTick() {
         ticks++;
@@ -189,6 +186,6 @@ final class SnapshotDownload {
             release(server, server.requested);
         }
         servers.remove(server.id);
-        peers.failed(server.id);
+        
     }
 }

@@ -175,7 +175,8 @@ public final class SnapshotSync implements AutoCloseable {
                 .findFirst();
         if (usable.isPresent()) {
             List<PeerId> servers = over.servers(usable.get());
-            restoration.choose(usable.get().offer().header());
+            peers.attempt(usable.get().offer().set(), servers);
+restoration.choose(usable.get().offer().header());
             download = Optional.of(new SnapshotDownload(peers, restoration, usable.get(), servers, config.partBytes()));
             status = new SyncStatus.Downloading(usable.get().height(), servers.size());
             return;
@@ -227,7 +228,7 @@ public final class SnapshotSync implements AutoCloseable {
             }
         } else if (running.ticks() >= downloadTimeoutTicks) {
             downloadTimeoutTicks *= 2;
-            running.abort();
+            
             retry();
         } else if (!running.hasServers()) {
             retry();

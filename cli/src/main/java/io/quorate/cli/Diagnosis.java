@@ -228,7 +228,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
             return List.of(
-                    "This node cannot catch up, so it does not see whether blocks become final.",
+                    "This node cannot catch up by blocks, so it does not see whether blocks become final.",
                     "because     " + reasonAndAdvice()[0]);
         }
         if (catchesUp()) {

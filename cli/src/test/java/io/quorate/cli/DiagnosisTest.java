@@ -225,7 +225,7 @@ class DiagnosisTest {
 
         assertThat(diagnosis().lines())
                 .containsExactly(
-                        "This node cannot catch up, so it does not see whether blocks become final.",
+                        "This node cannot catch up by blocks, so it does not see whether blocks become final.",
                         "because     this node is left behind at height 0",
                         "to do       start it with --sync snapshot");
     }

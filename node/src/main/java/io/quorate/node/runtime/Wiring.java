@@ -238,9 +238,6 @@ final class Wiring {
                 genesis.delta(),
                 () -> published.snapshot().finalizedRound(),
                 store.head().isPresent());
-        this.snapshots =
-                resources.add(new SnapshotService(sync, store, network, rateLimiter, this::onSyncStatus, this::fail));
-        snapshots.serve(store, config.storage().servedSnapshotInterval());
         this.keyCheck = new KeyCheck(
                 keys.validator(),
                 () -> new LedgerQueries(store.state())
@@ -286,6 +283,9 @@ final class Wiring {
         Replica replica = new Replica(replicaConfig, replicaPorts, verifier);
         ReplicaThread replicaThread = new ReplicaThread(
                 replica, published, inbox, timers, System::currentTimeMillis, this::onNextEpoch, this::fail);
+        this.snapshots =
+                resources.add(new SnapshotService(sync, store, network, rateLimiter, this::onSyncStatus, this::fail));
+        snapshots.serve(store, config.storage().servedSnapshotInterval());
         resources.add(replicaThread::stop);
 
         instruments.metrics().show(levels());

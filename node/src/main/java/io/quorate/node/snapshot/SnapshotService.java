@@ -126,8 +126,11 @@ public final class SnapshotService implements AutoCloseable {
         return network.stranger(peer).isEmpty();
     }
 
-    /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the first commit. */
+    /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts. */
     public void serve(RocksBlockStore store, int interval) {
+        if (sync.status() instanceof SyncStatus.Discovering) {
+            throw new IllegalStateException("snapshot sync was created before the genesis block, and would bootstrap");
+        }
         SnapshotPolicy policy = new SnapshotPolicy(store, config.genesis(), interval, SNAPSHOT_SPACING);
         Runnable take = () -> policy.take()
                 .ifPresent(head ->

@@ -8,6 +8,8 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.daemon.Daemon;
 import io.quorate.node.snapshot.SnapshotFile;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** network.md, Sync: a new node starts from a snapshot, of its peers or in a file, and follows the chain from there. */
@@ -182,6 +185,54 @@ class SnapshotSyncTest {
                     .isEqualTo(journal);
             assertThat(directory.resolve("alice/restoring")).doesNotExist();
         }
+    }
+
+    @Tag("full")
+    @Test
+    @Timeout(300)
+    void theDaemonRestartsFromTheSnapshotByItselfAndFollowsTheChain() throws Exception {
+        try (Node alice = LocalNodes.start(nodes.config(DevelopmentKeys.ALICE, Map.of("chain", "dev")))) {
+            for (int i = 0; i < BLOCKS; i++) {
+                finalizeValue(alice, i);
+            }
+            assertThat(alice.removeOld(1).get(1, TimeUnit.MINUTES).removed()).isPositive();
+            Height halt = finalizeValue(alice, 0).plus(3);
+            Map<String, String> settings = new HashMap<>(LocalNodes.bootnodes(alice));
+            settings.putAll(Map.of(
+                    "chain",
+                    "dev",
+                    "pruning",
+                    "1000",
+                    "halt-height",
+                    halt.toString(),
+                    "rpc-port",
+                    "0",
+                    "prometheus-port",
+                    "0"));
+            NodeConfig config = follower(DevelopmentKeys.DAVE, settings);
+
+            Daemon.run(config, () -> NodeKeys.load(config, Map.of()), () -> config);
+
+            try (StoppedNode dave =
+                    StoppedNode.open(config.genesis(), config.storage().basePath())) {
+                assertThat(dave.blocks().oldest()).isGreaterThan(new Height(BLOCKS));
+                assertThat(dave.blocks().block(halt)).contains(awaitBlock(alice, halt));
+            }
+        }
+    }
+
+    @Test
+    void aSealedSnapshotThatBlocksHaveOvertakenIsNotInstalled() throws Exception {
+        NodeConfig config = follower(DevelopmentKeys.DAVE, Map.of());
+        Path staged = config.storage().basePath().resolve("restoring");
+        LongChain.write(config.storage().basePath(), config.genesis(), 10);
+        LongChain.write(staged, config.genesis(), 9);
+        Files.writeString(staged.resolve("sealed"), "9\n");
+
+        try (Node dave = LocalNodes.start(config)) {
+            assertThat(dave.blocks().block(new Height(10))).isPresent();
+        }
+        assertThat(staged).doesNotExist();
     }
 
     private static Map<String, String> unguarded(Node bootnode) {

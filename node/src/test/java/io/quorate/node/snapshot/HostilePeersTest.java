@@ -97,7 +97,7 @@ class HostilePeersTest {
         Server slow = node.validator(1);
         slow.reply = ScriptedSync.offering(sample.offer(SnapshotSample.HEIGHT.next()));
         slow.delayTicks = 19;
-slow.reconnects = true;
+        node.eachTick = () -> slow.reconnects = slow.requests.size() == 5;
         node.validator(2);
 
         assertThat(node.run(80)).isEqualTo(RESTORED);

@@ -114,20 +114,26 @@ class LeftBehindTest {
     }
 
     @Test
-void anArchiveNodeThatHasJoinedKeepsItsHistoryThoughItsOptionsStayTheSame() {
-node.history = SyncConfig.History.KEEP_ONCE_SYNCED;
-node.eachTick = () -> {
-if (node.store.height().equals(node.store.oldest())) {
-Block next = Block.of(node.sample.header(new Height(8), node.now, node.store.head().orElseThrow().block().id()), List.of());
-node.store.commit(new Commit(next, List.of(), StateChanges.NONE, List.of(), Optional.empty(), Optional.empty(), List.of()));
-}
-};
+    void anArchiveNodeThatHasJoinedKeepsItsHistoryThoughItsOptionsStayTheSame() {
+        node.history = SyncConfig.History.KEEP_ONCE_SYNCED;
+        node.eachTick = () -> {
+            if (node.store.height().equals(node.store.oldest())) {
+                Block next = Block.of(
+                        node.sample.header(
+                                new Height(8),
+                                node.now,
+                                node.store.head().orElseThrow().block().id()),
+                        List.of());
+                node.store.commit(new Commit(
+                        next, List.of(), StateChanges.NONE, List.of(), Optional.empty(), Optional.empty(), List.of()));
+            }
+        };
 
-assertThat(node.run(60)).isEqualTo(blocked(Obstacle.ARCHIVE));
-assertThat(node.run(60)).as("after a restart").isEqualTo(blocked(Obstacle.ARCHIVE));
-}
+        assertThat(node.run(60)).isEqualTo(blocked(Obstacle.ARCHIVE));
+        assertThat(node.run(60)).as("after a restart").isEqualTo(blocked(Obstacle.ARCHIVE));
+    }
 
-@Test
+    @Test
     void noSnapshotAboveTheHaltHeightIsUsed() {
         node.haltHeight = Optional.of(new Height(100));
 

@@ -68,7 +68,7 @@ final class ScriptedSync implements Network {
         Optional<PublicKey> key = Optional.empty();
         boolean configured;
         int delayTicks;
-boolean reconnects;
+        boolean reconnects;
         Reply reply = offering(sample.offer());
         Function<Request, SnapshotContent> parts = ScriptedSync.this::part;
     }
@@ -136,7 +136,12 @@ boolean reconnects;
         for (tick = 0; tick < 4 * seconds; tick++) {
             now = now.plus(SyncConfig.TICK);
             eachTick.run();
-servers.forEach((id, server) -> { if (server.reconnects) { sync.step(now, new Input.Disconnected(id)); sync.step(now, new Input.Connected(id, server.key)); } });
+            servers.forEach((id, server) -> {
+                if (server.reconnects) {
+                    sync.step(now, new Input.Disconnected(id));
+                    sync.step(now, new Input.Connected(id, server.key));
+                }
+            });
             sync.step(now, new Input.Fired(new Timer.Tick()));
             while (!arriving(0).isEmpty()) {
                 sync.step(now, arriving(0).remove());

@@ -110,9 +110,11 @@ final class SnapshotSample {
         return new MemorySortedState(state);
     }
 
-    BlockHeader header(Height height, BlockTime time) { return header(height, time, new BlockId(genesis.validators().hash())); }
+    BlockHeader header(Height height, BlockTime time) {
+        return header(height, time, new BlockId(genesis.validators().hash()));
+    }
 
-BlockHeader header(Height height, BlockTime time, BlockId parent) {
+    BlockHeader header(Height height, BlockTime time, BlockId parent) {
         Hash set = genesis.validators().hash();
         return new BlockHeader(
                 BlockHeader.VERSION,

@@ -33,8 +33,8 @@ final class OfferRound {
     private static final int TIMEOUT_TICKS = 120;
     /** An offer holds a block. Beyond this number, the least preferred is dropped. */
     private static final int MAX_CANDIDATES = 8;
-/** Known peers are tried this often before an offer that only untrusted peers make. */
-private static final int UNTRUSTED_HANDICAP = 2;
+    /** Known peers are tried this often before an offer that only untrusted peers make. */
+    private static final int UNTRUSTED_HANDICAP = 2;
 
     private final SyncPeers peers;
     private final ReceiptVerifier verifier;
@@ -152,7 +152,8 @@ private static final int UNTRUSTED_HANDICAP = 2;
     private Comparator<Candidate> preference() {
         return Comparator.comparing(Candidate::anchored)
                 .thenComparingInt(candidate -> -servers(candidate).stream()
-                        .mapToInt(peer -> peers.attempts(setOf(candidate), peer) + (isKnown(candidate, peer) ? 0 : UNTRUSTED_HANDICAP))
+                        .mapToInt(peer -> peers.attempts(setOf(candidate), peer)
+                                + (isKnown(candidate, peer) ? 0 : UNTRUSTED_HANDICAP))
                         .min()
                         .orElse(Integer.MAX_VALUE))
                 .thenComparing(candidate -> candidate.height().equals(query.staged()))

@@ -77,8 +77,6 @@ final class SnapshotDownload {
         return !servers.isEmpty();
     }
 
-    
-
     void onTick() {
         ticks++;
         for (Server server : List.copyOf(servers.values())) {
@@ -186,6 +184,5 @@ final class SnapshotDownload {
             release(server, server.requested);
         }
         servers.remove(server.id);
-        
     }
 }

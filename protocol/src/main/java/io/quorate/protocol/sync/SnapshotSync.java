@@ -176,7 +176,7 @@ public final class SnapshotSync implements AutoCloseable {
         if (usable.isPresent()) {
             List<PeerId> servers = over.servers(usable.get());
             peers.attempt(usable.get().offer().set(), servers);
-restoration.choose(usable.get().offer().header());
+            restoration.choose(usable.get().offer().header());
             download = Optional.of(new SnapshotDownload(peers, restoration, usable.get(), servers, config.partBytes()));
             status = new SyncStatus.Downloading(usable.get().height(), servers.size());
             return;
@@ -228,7 +228,7 @@ restoration.choose(usable.get().offer().header());
             }
         } else if (running.ticks() >= downloadTimeoutTicks) {
             downloadTimeoutTicks *= 2;
-            
+
             retry();
         } else if (!running.hasServers()) {
             retry();

@@ -20,9 +20,9 @@ final class SyncPeers {
     private final Predicate<PeerId> configured;
     private final Map<PeerId, Optional<PublicKey>> keys = new TreeMap<>();
     /** Downloads that were begun with each connection. */
-private final Map<PeerId, Integer> byConnection = new TreeMap<>();
-/** The same by {@link #identity}, which reconnecting does not reset. */
-private final Map<String, Integer> byIdentity = new TreeMap<>();
+    private final Map<PeerId, Integer> byConnection = new TreeMap<>();
+    /** The same by {@link #identity}, which reconnecting does not reset. */
+    private final Map<String, Integer> byIdentity = new TreeMap<>();
 
     SyncPeers(Network network, Predicate<PeerId> configured) {
         this.network = network;
@@ -61,19 +61,25 @@ private final Map<String, Integer> byIdentity = new TreeMap<>();
     }
 
     /** A download from these peers begins. If another one is needed, they have not delivered, perhaps without fault. */
-void attempt(ValidatorSet set, List<PeerId> servers) {
-servers.forEach(peer -> byConnection.merge(peer, 1, Integer::sum));
-servers.stream().map(peer -> identity(set, peer)).distinct().forEach(identity -> byIdentity.merge(identity, 1, Integer::sum));
-}
+    void attempt(ValidatorSet set, List<PeerId> servers) {
+        servers.forEach(peer -> byConnection.merge(peer, 1, Integer::sum));
+        servers.stream()
+                .map(peer -> identity(set, peer))
+                .distinct()
+                .forEach(identity -> byIdentity.merge(identity, 1, Integer::sum));
+    }
 
-/** How often a peer was tried. Untrusted peers are also charged with the attempts of one another. */
-int attempts(ValidatorSet set, PeerId peer) {
-return byIdentity.getOrDefault(identity(set, peer), 0) + (isKnown(set, peer) ? 0 : byConnection.getOrDefault(peer, 0));
-}
+    /** How often a peer was tried. Untrusted peers are also charged with the attempts of one another. */
+    int attempts(ValidatorSet set, PeerId peer) {
+        return byIdentity.getOrDefault(identity(set, peer), 0)
+                + (isKnown(set, peer) ? 0 : byConnection.getOrDefault(peer, 0));
+    }
 
-private String identity(ValidatorSet set, PeerId peer) {
-return indexIn(set, peer).map(index -> set.get(index).key().address().toString()).orElse(isConfigured(peer) ? peer.text() : "untrusted");
-}
+    private String identity(ValidatorSet set, PeerId peer) {
+        return indexIn(set, peer)
+                .map(index -> set.get(index).key().address().toString())
+                .orElse(isConfigured(peer) ? peer.text() : "untrusted");
+    }
 
     /** Penalizes a provable fault, and ignores the peer for the rest of its connection. */
     void reject(PeerId peer, PeerFault fault, String reason) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -342,5 +343,17 @@ class PeerRateLimiterTest {
 
         assertThat(acceptedBlocks(BOB, 1, 8)).isEqualTo(8);
         assertThat(charges).isEmpty();
+    }
+
+    @Test
+    void eachSnapshotRequestAdmitsOneReply() {
+        Message request = new Message.SnapshotMessage(
+                SnapshotContent.encode(new SnapshotContent.Request(Height.ZERO, new byte[1], new byte[2])));
+        Message reply = new Message.SnapshotMessage(SnapshotContent.encode(new SnapshotContent.None(Height.ZERO)));
+        rateLimiter.send(BOB, request);
+
+        assertThat(accepted(CHARLIE, 2, request)).isEqualTo(2);
+        assertThat(accepted(BOB, 2, reply)).isEqualTo(1);
+        assertThat(charges).containsExactly(new Charge(BOB, PeerFault.UNREQUESTED));
     }
 }

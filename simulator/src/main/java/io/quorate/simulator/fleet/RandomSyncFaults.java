@@ -24,15 +24,19 @@ final class RandomSyncFaults {
         }
         long horizon = 60 * base.views();
         List<Fault> faults = new ArrayList<>(base.faults());
-        List<Integer> archives = IntStream.range(0, base.nodes()).filter(node -> random.happens(0.1)).boxed().toList();
+        List<Integer> archives = IntStream.range(0, base.nodes())
+                .filter(node -> random.happens(0.1))
+                .boxed()
+                .toList();
         faults.add(new Fault.Pruning(0, random.between(6, 16), random.between(2, 12), archives, random.happens(0.25)));
         // An outage that is long enough to be left behind.
         long from = random.below(horizon / 2);
         long outage = random.between(horizon / 2, 4 * horizon);
         int absent = random.below(base.nodes());
-        faults.add(random.happens(0.5)
-                ? new Fault.LateLink(from, from + outage, absent)
-                : new Fault.Crash(from, absent, random.below(40), random.happens(0.5), outage));
+        faults.add(
+                random.happens(0.5)
+                        ? new Fault.LateLink(from, from + outage, absent)
+                        : new Fault.Crash(from, absent, random.below(40), random.happens(0.5), outage));
         for (int node = 0; node < base.nodes(); node++) {
             boolean honest = base.isHonest(node);
             if (random.happens(honest ? 0.25 : 0.9)) {
@@ -42,16 +46,28 @@ final class RandomSyncFaults {
                 faults.add(new Fault.SnapshotServerFault(0, node, random.pick(possible)));
             }
             if (random.happens(0.5)) {
-                faults.add(new Fault.SyncCrash(0, node, random.below(MAX_DOWNLOAD_CALLS), random.happens(0.5), random.between(10L, 1_000L)));
+                faults.add(new Fault.SyncCrash(
+                        0, node, random.below(MAX_DOWNLOAD_CALLS), random.happens(0.5), random.between(10L, 1_000L)));
             }
         }
         for (Fault fault : base.faults()) {
             // Only a node that may lose its whole disk may lose its database.
             if (fault instanceof Fault.DiskLost lost) {
-                faults.add(new Fault.SnapshotJoin(lost.atMillis() + random.below(horizon), lost.node(), random.between(10L, 1_000L)));
+                faults.add(new Fault.SnapshotJoin(
+                        lost.atMillis() + random.below(horizon), lost.node(), random.between(10L, 1_000L)));
             }
         }
-        return new Scenario(base.seed(), base.powers(), base.faulty(), base.conditions(), faults, base.chain(), base.clientLoad(),
-                base.views(), base.leastMillis(), base.busyMicros(), base.doppelgangerCheck());
+        return new Scenario(
+                base.seed(),
+                base.powers(),
+                base.faulty(),
+                base.conditions(),
+                faults,
+                base.chain(),
+                base.clientLoad(),
+                base.views(),
+                base.leastMillis(),
+                base.busyMicros(),
+                base.doppelgangerCheck());
     }
 }

@@ -18,6 +18,7 @@ import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -169,7 +170,7 @@ final class TransactionMethods {
         }
         gate.check(signed);
         // The block is read on this thread, whose time the caller is charged for.
-        Optional<FinalTransaction> found = node.find(signed.id());
+        Optional<FinalTransaction> found = BlockStore.ifReadable(() -> node.find(signed.id()));
         if (found.isPresent()) {
             return Report.of(signed.id(), found.get()).answer();
         }

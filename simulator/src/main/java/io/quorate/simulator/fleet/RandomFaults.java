@@ -74,13 +74,15 @@ final class RandomFaults {
     private Fault machineFault() {
         long at = time();
         int node = random.below(nodes);
-        return switch (random.below(12)) {
+        return switch (random.below(15)) {
             case 0, 1 -> new Fault.PowerCut(at, scaled(10, 3_000));
             case 2 -> new Fault.ClockJump(at, node, scaled(0, 10_000) * (random.happens(0.5) ? 1 : -1));
             case 3 -> new Fault.ClockDrift(at, node, random.between(-50_000, 50_000));
             case 4 -> new Fault.SlowDisk(at, at + duration(), node, scaled(5, 800));
             case 5 -> new Fault.DiskFull(at, node, scaled(100, 5_000));
             case 6 -> new Fault.Burst(at, node, random.between(10, 300));
+            case 7 -> new Fault.StalledDisk(at, at + duration(), node);
+            case 8, 9 -> new Fault.DamagedHistory(at, node, random.between(1, 8));
             default -> {
                 Fault.Crash crash = new Fault.Crash(at, node, random.below(40), random.happens(0.5), scaled(5, 8_000));
                 yield random.happens(0.4) ? crash.andAgain(random.below(MAX_START_CALLS)) : crash;

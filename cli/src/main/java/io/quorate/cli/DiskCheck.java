@@ -29,7 +29,7 @@ final class DiskCheck {
     /** Prints the result; false if something is wrong. */
     static boolean run(Terminal terminal, Path path, Genesis genesis) {
         SignatureScheme votes = Chains.votes(genesis);
-        try (BasePath base = BasePath.open(BasePathOption.existing(path));
+        try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
                 RocksBlockStore store =
                         RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
             DiskCheck check = new DiskCheck(terminal);

@@ -135,12 +135,10 @@ final class ForensicsCommand implements Callable<Integer> {
     }
 
     private static RocksBlockStore open(Path path, Genesis genesis, Deque<AutoCloseable> open) {
-        if (!BasePath.isIn(path)) {
-            throw OperatorException.failure(path + " is no base path of a node: check the directory");
-        }
-        BasePath base = BasePath.open(path);
+        BasePath base = BasePath.openReadOnly(path);
         open.push(base);
-        RocksBlockStore store = RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+        RocksBlockStore store =
+                RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
         open.push(store);
         return store;
     }

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -85,17 +86,28 @@ record ProtectionCommand(Terminal terminal) {
 
         /** Opens the journal, and locks the base path meanwhile so that no node can use it. */
         <T> T with(BiFunction<BasePath, FileSigningJournal, T> work) {
-            try (BasePath base = BasePath.open(basePath());
-                    FileSigningJournal journal = FileSigningJournal.open(base, chainId(), JournalLimits.DEFAULT)) {
-                return work.apply(base, journal);
+            try (BasePath base = BasePath.lock(basePath())) {
+                FileSigningJournal.verify(base, chainId());
+                try (FileSigningJournal journal = FileSigningJournal.open(base, chainId(), JournalLimits.DEFAULT)) {
+                    return work.apply(base, journal);
+                }
             } catch (StorageException e) {
                 throw OperatorException.failure(String.valueOf(e.getMessage()), e);
             }
         }
 
-        ProtectionFile history(FileSigningJournal journal) {
+        /** Reads the history, and changes nothing. */
+        ProtectionFile history() {
+            try (BasePath base = BasePath.openReadOnly(basePath())) {
+                return history(reader -> FileSigningJournal.read(base, chainId(), reader));
+            } catch (StorageException e) {
+                throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        ProtectionFile history(Consumer<Consumer<Entry>> journal) {
             List<Entry> votes = new ArrayList<>();
-            journal.recover(entry -> {
+            journal.accept(entry -> {
                 if (entry instanceof Entry.Signed || entry instanceof Entry.Floor) {
                     votes.add(entry);
                 }
@@ -117,7 +129,7 @@ record ProtectionCommand(Terminal terminal) {
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
                     Path file) {
         options.requireJournal();
-        ProtectionFile history = options.with((base, journal) -> options.history(journal));
+        ProtectionFile history = options.history();
         String json = CliJson.pretty(history.toJson()) + "\n";
         FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json, StandardOpenOption.CREATE_NEW));
         terminal.print("wrote what was signed up to round " + history.highest() + " to " + file
@@ -158,7 +170,7 @@ record ProtectionCommand(Terminal terminal) {
                     + options.basePath() + ": move the validator's key there first (quorate key import)");
         }
         key.ifPresent(signer -> checkSignatures(options.genesis(), signer, history, file));
-        int votes = options.with((base, journal) -> merge(journal, options.history(journal), history));
+        int votes = options.with((base, journal) -> merge(journal, options.history(journal::recover), history));
         terminal.print("this base path signs nothing at or below round " + history.floor() + ", and took over " + votes
                 + " votes above it: it sends them again, and never contradicts them");
         return 0;

@@ -153,7 +153,7 @@ record RestartCommand(Terminal terminal) {
     }
 
     private void fill(Path path, Genesis genesis, Source source) {
-        try (BasePath target = BasePath.open(path)) {
+        try (BasePath target = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(target)) {
                 throw OperatorException.failure(
                         path
@@ -175,7 +175,7 @@ record RestartCommand(Terminal terminal) {
 
     /** A snapshot proves that its block is final, but not that it is the last one. Only the survivors know that. */
     private static void requireNothingLost(Path path, Genesis.Restart origin) {
-        try (BasePath base = BasePath.open(BasePathOption.existing(path));
+        try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
                 RocksBlockStore store =
                         RocksBlockStore.openReadOnly(base, origin.chain(), RocksLimits.SMALL, new TreePages())) {
             Height head = store.head().map(top -> top.block().height()).orElse(Height.ZERO);

@@ -119,7 +119,7 @@ record SnapshotCommand(Terminal terminal) {
         return known.stream()
                 .filter(snapshot -> snapshot.endsWith(Long.toString(height)))
                 .findFirst()
-                .map(BasePath::open)
+                .map(BasePath::openReadOnly)
                 .orElseThrow(() -> OperatorException.failure("there is no snapshot of height " + height
                         + ": see quorate snapshot list --base-path " + path));
     }
@@ -127,7 +127,7 @@ record SnapshotCommand(Terminal terminal) {
     /** The base path itself, or its newest snapshot if a node uses it. */
     private static BasePath newest(Path path) {
         try {
-            return BasePath.open(path);
+            return BasePath.openReadOnly(path);
         } catch (StorageException inUse) {
             List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
             if (known.isEmpty()) {
@@ -135,7 +135,7 @@ record SnapshotCommand(Terminal terminal) {
                         inUse.getMessage() + "; or wait for its first snapshot, which can be exported meanwhile",
                         inUse);
             }
-            return BasePath.open(known.get(known.size() - 1));
+            return BasePath.openReadOnly(known.get(known.size() - 1));
         }
     }
 
@@ -179,7 +179,7 @@ record SnapshotCommand(Terminal terminal) {
 
     private static BlockHeader restore(Path file, Genesis genesis, Path path) {
         SignatureScheme votes = Chains.votes(genesis);
-        try (BasePath base = BasePath.open(path)) {
+        try (BasePath base = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(base)) {
                 throw OperatorException.failure(path + " has blocks already: choose another --base-path");
             }

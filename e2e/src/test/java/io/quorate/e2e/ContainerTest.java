@@ -47,7 +47,7 @@ class ContainerTest {
                 mount -t tmpfs -o noexec none base
                 node
                 mount -t tmpfs -o noexec none tmp
-                quorate verify --base-path base --chain dev
+                node
                 """);
 
         assertThat(ran.out()).contains("stopping at the configured height");

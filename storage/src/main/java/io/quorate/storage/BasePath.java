@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -21,7 +19,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,27 +33,26 @@ public final class BasePath implements AutoCloseable {
     /** Version of the directory layout that this code reads and writes. */
     static final int FORMAT = 7;
 
-    /** The oldest format that is read as it is, and raised by the first write. Later ones have more columns. */
-    private static final int OLDEST_FORMAT = 5;
-
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate base path ";
     private static final int FORMAT_MAX_BYTES = 64;
     static final String DATABASE = "db";
     private static final String KEYSTORE = "keystore";
     static final String SNAPSHOTS = "snapshots";
-    private static final List<String> DIRECTORIES = List.of(DATABASE, "journal", KEYSTORE, "net", "native");
+    static final String JOURNAL = "journal";
+    static final String NETWORK = "net";
+    private static final List<String> DIRECTORIES = List.of(DATABASE, JOURNAL, KEYSTORE, NETWORK);
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path root;
-    private final FileChannel lockFile;
-    private final FileLock lock;
+    private final Optional<BasePathLock> lock;
+    private final boolean readOnly;
 
-    private BasePath(Path root, FileChannel lockFile, FileLock lock) {
+    private BasePath(Path root, Optional<BasePathLock> lock, boolean readOnly) {
         this.root = root;
-        this.lockFile = lockFile;
         this.lock = lock;
+        this.readOnly = readOnly;
     }
 
     public static boolean isIn(Path directory) {
@@ -62,25 +60,62 @@ public final class BasePath implements AutoCloseable {
     }
 
     /**
-     * Opens and locks a base path. Creates missing directories.
-     *
-     * @throws StorageException if another process uses it, it is not writable, or its format is unknown
+     * {@linkplain #lock Locks} a base path and {@linkplain #create creates} what it lacks.
      */
     public static BasePath open(Path path) {
+        return lock(path).closedOnFailure(BasePath::create);
+    }
+
+    /**
+     * Locks a base path for writing. Writes only the lock file, so that the caller can still refuse it unchanged.
+     *
+     * @throws StorageException if another process uses it, it is not writable, its format is unknown, or a file that would be
+     *     written is a link
+     */
+    public static BasePath lock(Path path) {
         Path root = path.toAbsolutePath().normalize();
         makeDirectory(root);
-        FileChannel lockFile = openLockFile(root);
-        try {
-            FileLock lock = lock(root, lockFile);
+        return new BasePath(root, Optional.of(BasePathLock.exclusive(root)), false).closedOnFailure(base -> {
             checkFormat(root);
-            for (String directory : DIRECTORIES) {
-                makeDirectory(root.resolve(directory));
-            }
-            return new BasePath(root, lockFile, lock);
-        } catch (StorageException e) {
-            closeQuietly(lockFile, e);
+            FileChecks.requireNoLinks(root);
+        });
+    }
+
+    /**
+     * Opens a base path, which may be another party's, for reading. Needs no write access, and keeps a node from starting there.
+     *
+     * @throws StorageException if it is no base path, a node uses it, or its format is unknown
+     */
+    public static BasePath openReadOnly(Path path) {
+        Path root = path.toAbsolutePath().normalize();
+        if (!isIn(root)) {
+            throw new StorageException(root + " is no base path of a node: check the directory");
+        }
+        return new BasePath(root, BasePathLock.shared(root), true).closedOnFailure(base -> {
+            checkFormat(root);
+            FileChecks.requireNoSpecialFiles(root);
+        });
+    }
+
+    private BasePath closedOnFailure(Consumer<BasePath> step) {
+        try {
+            step.accept(this);
+            return this;
+        } catch (RuntimeException e) {
+            close();
             throw e;
         }
+    }
+
+    /** Creates the format file and the directories, where they are missing. Whatever opens a part for writing calls it first. */
+    public void create() {
+        if (readOnly) {
+            throw new IllegalStateException("base path " + root + " is open read-only");
+        }
+        if (!isIn(root)) {
+            mark(root);
+        }
+        DIRECTORIES.forEach(directory -> makeDirectory(root.resolve(directory)));
     }
 
     static void mark(Path directory) {
@@ -97,7 +132,7 @@ public final class BasePath implements AutoCloseable {
     }
 
     public Path journal() {
-        return root.resolve("journal");
+        return root.resolve(JOURNAL);
     }
 
     /** The directory of the node's keys. Static, because keys are also used while the base path is not open. */
@@ -106,30 +141,22 @@ public final class BasePath implements AutoCloseable {
     }
 
     public Path network() {
-        return root.resolve("net");
+        return root.resolve(NETWORK);
     }
 
     Path snapshots() {
         return root.resolve(SNAPSHOTS);
     }
 
-    /**
-     * The directory into which native libraries are unpacked. It is fixed, so that killed processes leave no temporary
-     * files elsewhere.
-     */
-    Path nativeLibraries() {
-        return root.resolve("native");
+    /** Where to unpack a native library if the temporary directory fails. No code is loaded from another party's directory. */
+    Path libraryFallback() {
+        return readOnly ? Path.of(System.getProperty("user.home")) : root;
     }
 
     /** Unlocks the directory. Close everything that uses files in it first. */
     @Override
     public void close() {
-        try {
-            lock.release();
-            lockFile.close();
-        } catch (IOException e) {
-            throw new StorageException("cannot unlock base path " + root + ": " + reason(e), e);
-        }
+        lock.ifPresent(BasePathLock::close);
     }
 
     private static void makeDirectory(Path directory) {
@@ -165,75 +192,18 @@ public final class BasePath implements AutoCloseable {
         }
     }
 
-    private static FileChannel openLockFile(Path root) {
-        try {
-            return FileChannel.open(
-                    root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        } catch (IOException e) {
-            throw new StorageException(
-                    "base path " + root + " cannot be written (" + reason(e)
-                            + "): give this user access or choose another --base-path",
-                    e);
-        }
-    }
-
-    private static FileLock lock(Path root, FileChannel lockFile) {
-        try {
-            FileLock lock = tryLock(lockFile);
-            if (lock == null) {
-                throw new StorageException("base path " + root + " is in use by another process (pid " + owner(lockFile)
-                        + "): stop it first. For a second node, choose another --base-path");
-            }
-            String pid = ProcessHandle.current().pid() + "\n";
-            lockFile.truncate(0);
-            lockFile.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-            return lock;
-        } catch (OverlappingFileLockException e) {
-            throw new StorageException(
-                    "base path " + root + " is in use by this process (pid "
-                            + ProcessHandle.current().pid() + "): choose another --base-path",
-                    e);
-        } catch (IOException e) {
-            throw new StorageException(
-                    "cannot lock base path " + root + " (" + reason(e)
-                            + "): choose a --base-path on a local disk with free space",
-                    e);
-        }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel lockFile) throws IOException {
-        return lockFile.tryLock();
-    }
-
-    private static String owner(FileChannel lockFile) {
-        ByteBuffer bytes = ByteBuffer.allocate(24);
-        try {
-            lockFile.read(bytes, 0);
-        } catch (IOException e) {
-            return "unknown";
-        }
-        String pid = new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII).strip();
-        return pid.isEmpty() ? "unknown" : pid;
-    }
-
-    /** Called before the database is written: older programs would overlook what its newer columns hold. */
-    void raiseFormat() {
-        writeDurably(root, FORMAT_FILE, FORMAT_PREFIX + FORMAT + "\n");
-    }
-
     private static void checkFormat(Path root) {
         Path file = root.resolve(FORMAT_FILE);
         String known = FORMAT_PREFIX + FORMAT;
         try {
             String found = readSmall(file).strip();
-            if (IntStream.rangeClosed(OLDEST_FORMAT, FORMAT)
-                    .noneMatch(format -> found.equals(FORMAT_PREFIX + format))) {
+            if (!found.equals(known)) {
                 throw new StorageException("base path " + root + " has format '" + found + "' but this program knows '"
                         + known + "': use the version of quorate that wrote it, or choose another --base-path");
             }
         } catch (NoSuchFileException e) {
             refuseUnmarkedData(root);
-            writeDurably(root, FORMAT_FILE, known + "\n");
+
         } catch (IOException e) {
             throw new StorageException("cannot read " + file + advised(e), e);
         }
@@ -247,7 +217,7 @@ public final class BasePath implements AutoCloseable {
 
     /** Refuses a directory that has data but no format file, since the format of the data is unknown. */
     private static void refuseUnmarkedData(Path root) {
-        for (Path data : List.of(root.resolve(DATABASE), root.resolve("journal"))) {
+        for (Path data : List.of(root.resolve(DATABASE), root.resolve(JOURNAL))) {
             if (!Files.isDirectory(data)) {
                 continue;
             }
@@ -280,14 +250,6 @@ public final class BasePath implements AutoCloseable {
                     "cannot write " + directory.resolve(name) + " (" + reason(e)
                             + "): free disk space or choose another --base-path",
                     e);
-        }
-    }
-
-    private static void closeQuietly(FileChannel channel, StorageException cause) {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            cause.addSuppressed(e);
         }
     }
 

@@ -132,8 +132,7 @@ final class Database implements AutoCloseable {
     /**
      * Opens or creates a database.
      *
-     * @param libraries the directory into which RocksDB's native library is unpacked, replacing that of an earlier
-     *     start
+     * @param libraries see {@link RocksLibrary#load}
      */
     static Database open(Path directory, Path libraries, RocksLimits limits) {
         RocksLibrary.load(libraries);
@@ -165,10 +164,19 @@ final class Database implements AutoCloseable {
             Set<String> labels = new HashSet<>();
             RocksDB.listColumnFamilies(options, directory.toString())
                     .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
-            List<Column> present = Stream.of(Column.values())
-                    .filter(column -> labels.contains(column.toString()))
+            // None are listed if the manifest is damaged. Opening then says why.
+List<Column> present = Stream.of(Column.values())
+                    .filter(column -> labels.isEmpty() || labels.contains(column.toString()))
                     .toList();
-            return open(directory, limits, Mode.READ_ONLY, present, new DamageRegistry(directory, false));
+            DamageRegistry damage = new DamageRegistry(directory, false);
+            try {
+                return open(directory, limits, Mode.READ_ONLY, present, damage);
+            } catch (RocksDBException e) {
+                if (!damage.confirms(e)) {
+                    throw e;
+                }
+                return open(directory, limits, Mode.READ_ONLY_WITHOUT_TABLES, present, damage);
+            }
         } catch (RocksDBException e) {
             throw explained(directory, "open", e);
         }
@@ -176,6 +184,8 @@ final class Database implements AutoCloseable {
 
     private enum Mode {
         READ_ONLY,
+        /** The same, if a table is damaged in a part that RocksDB reads to open it. */
+        READ_ONLY_WITHOUT_TABLES,
         /**
          * Only moves the log into tables. That needs paranoid checks: without them RocksDB skips a damaged record and applies
          * the later ones, which would leave a gap in the chain.
@@ -184,7 +194,11 @@ final class Database implements AutoCloseable {
         /** The same, if a table is damaged in a part that RocksDB reads to open it. */
         RECOVER_WITHOUT_TABLES,
         /** Without paranoid checks: see {@link BackgroundErrors}. Every read still verifies checksums. The log must be empty. */
-        READ_WRITE
+        READ_WRITE;
+
+        boolean isReadOnly() {
+            return this == READ_ONLY || this == READ_ONLY_WITHOUT_TABLES;
+        }
     }
 
     private static Database open(
@@ -211,7 +225,7 @@ final class Database implements AutoCloseable {
             List<ColumnFamilyHandle> handles = new ArrayList<>();
             RocksDB rocks = keep(
                     natives,
-                    mode == Mode.READ_ONLY
+                    mode.isReadOnly()
                             ? RocksDB.openReadOnly(options, directory.toString(), descriptors, handles)
                             : RocksDB.open(options, directory.toString(), descriptors, handles));
             handles.forEach(handle -> keep(natives, handle));
@@ -220,6 +234,9 @@ final class Database implements AutoCloseable {
                 columns.put(column, handles.get(columns.size()));
             }
             Database database = new Database(directory, natives, rocks, columns, tableOptions, damage);
+            if (mode.isReadOnly()) {
+                database.failure = new StorageException("the database " + directory + " is open read-only");
+            }
             errors.reportTo(database);
             return database;
         } catch (RocksDBException e) {
@@ -229,12 +246,12 @@ final class Database implements AutoCloseable {
     }
 
     private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits, Mode mode) {
-        boolean withoutTables = mode == Mode.RECOVER_WITHOUT_TABLES;
+        boolean withoutTables = mode == Mode.RECOVER_WITHOUT_TABLES || mode == Mode.READ_ONLY_WITHOUT_TABLES;
         Properties withoutSetter = new Properties();
         withoutSetter.setProperty("open_files_async", Boolean.toString(withoutTables));
         return keep(natives, DBOptions.getDBOptionsFromProps(withoutSetter))
                 .setSkipStatsUpdateOnDbOpen(withoutTables)
-                .setCreateIfMissing(true)
+                .setCreateIfMissing(!mode.isReadOnly())
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxOpenFiles(limits.openFiles())
@@ -332,7 +349,7 @@ final class Database implements AutoCloseable {
     private List<Entry> range(Column column, byte[] from, byte[] to, int bytes, ReadOptions options)
             throws RocksDBException {
         if (!columns.containsKey(column)) {
-            return List.of(); // opened for reading, and made before there was such a column
+            return List.of(); // read-only, and its creation was interrupted
         }
         List<Entry> entries = new ArrayList<>();
         long read = 0;
@@ -352,6 +369,9 @@ final class Database implements AutoCloseable {
 
     /** The newest values of a column from a key on, in key order, up to a limit. */
     List<byte[]> from(Column column, byte[] key, int limit) {
+        if (!columns.containsKey(column)) {
+            return List.of();
+        }
         return reading(column, () -> {
             List<byte[]> values = new ArrayList<>();
             try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
@@ -428,13 +448,13 @@ final class Database implements AutoCloseable {
             return;
         }
         Path file = directory.resolve(INGESTED);
-        try {
-            // After a crash it may be a second name of a table that is in use.
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new StorageException("cannot delete " + file + BasePath.advised(e), e);
-        }
         change(() -> {
+            try {
+                // After a crash it may be a second name of a table that is in use.
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                throw new StorageException("cannot delete " + file + BasePath.advised(e), e);
+            }
             try (EnvOptions environment = new EnvOptions();
                     SstFileWriter writer = new SstFileWriter(environment, tableOptions);
                     IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(true)) {
@@ -692,7 +712,9 @@ final class Database implements AutoCloseable {
     }
 
     private Optional<byte[]> read(Column column, byte[] key, ReadOptions options) throws RocksDBException {
-        return Optional.ofNullable(rocks.get(handle(column), options, key));
+        return columns.containsKey(column)
+                ? Optional.ofNullable(rocks.get(handle(column), options, key))
+                : Optional.empty();
     }
 
     private ColumnFamilyHandle handle(Column column) {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** A journal directory on the file system. */
-record DiskDirectory(Path path) implements JournalDirectory {
+/** A journal directory on the file system. If {@code readOnly}, it opens files without write access. */
+record DiskDirectory(Path path, boolean readOnly) implements JournalDirectory {
     @Override
     public boolean exists(String name) {
         return Files.exists(path.resolve(name));
@@ -17,7 +17,11 @@ record DiskDirectory(Path path) implements JournalDirectory {
 
     @Override
     public Handle open(String name) throws IOException {
-        return new DiskFile(FileChannel.open(path.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE));
+        Path file = path.resolve(name);
+        return new DiskFile(
+                readOnly
+                        ? FileChannel.open(file, StandardOpenOption.READ)
+                        : FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
     @Override

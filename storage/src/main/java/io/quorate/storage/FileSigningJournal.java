@@ -63,22 +63,25 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
      *     written
      */
     public static FileSigningJournal open(BasePath base, ChainId chain, JournalLimits limits) {
+        base.create();
         ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
             Thread worker = new Thread(task, "journal");
             worker.setDaemon(true);
             return worker;
         });
         try {
-            return open(files(base, chain), JournalId.random(), limits, thread, () -> stop(thread));
+            return open(files(base, chain, false), JournalId.random(), limits, thread, () -> stop(thread));
         } catch (StorageException e) {
             stop(thread);
             throw e;
         }
     }
 
-    private static JournalFiles files(BasePath base, ChainId chain) {
+    private static JournalFiles files(BasePath base, ChainId chain, boolean readOnly) {
         return new JournalFiles(
-                new DiskDirectory(base.journal()), new JournalMarker(new DiskDirectory(base.root())), chain);
+                new DiskDirectory(base.journal(), readOnly),
+                new JournalMarker(new DiskDirectory(base.root(), readOnly)),
+                chain);
     }
 
     /**
@@ -87,7 +90,21 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
      * @throws StorageException if a node would refuse it
      */
     public static void verify(BasePath base, ChainId chain) {
-        files(base, chain).check();
+        files(base, chain, true).check(entry -> {});
+    }
+
+    /**
+     * Passes the entries of a journal to a reader, in order, and changes nothing.
+     *
+     * @throws StorageException if it is missing, or a node would refuse it
+     */
+    public static void read(BasePath base, ChainId chain, Consumer<Entry> reader) {
+        JournalFiles files = files(base, chain, true);
+        if (!files.directory().exists(JournalFiles.CURRENT)) {
+            throw new StorageException("the signing journal " + files.describe()
+                    + " is missing, so what this validator signed is unknown: see docs/lost-disk.md");
+        }
+        files.check(reader);
     }
 
     public static boolean isIn(Path basePath) {

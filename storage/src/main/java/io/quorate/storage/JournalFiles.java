@@ -102,14 +102,14 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
     }
 
     /** Reads the journal, if there is one, and changes nothing. */
-    void check() {
+    void check(Consumer<Entry> reader) {
         try {
             Optional<JournalId> known = readMarker();
             if (directory.exists(CURRENT)) {
                 try (JournalDirectory.Handle file = directory.open(CURRENT)) {
                     SegmentHeader header = ownHeader(file, known);
                     SegmentReader.Extent extent =
-                            new SegmentReader(file, header).read(payload -> JournalBatch.read(payload, entry -> {}));
+                            new SegmentReader(file, header).read(payload -> JournalBatch.read(payload, reader));
                     if (known.isEmpty()) {
                         requireUnused(header, extent.nextBatch() == 1);
                     }

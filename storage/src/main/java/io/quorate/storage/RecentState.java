@@ -85,6 +85,18 @@ final class RecentState implements AutoCloseable {
         this.log = StateRecovery.recover(disk, height, index, new Recovered());
     }
 
+    /** Takes over a state that was recovered from the same database while that was read-only. */
+    RecentState(Database database, RecentState recovered) {
+        this.database = database;
+        this.disk = new RocksStateDisk(database);
+        this.index = recovered.index;
+        this.pool = recovered.pool;
+        this.layers = recovered.layers;
+        this.layerBytes = recovered.layerBytes;
+        this.height = recovered.height;
+        this.log = recovered.log;
+    }
+
     /** What a recovery writes to. */
     private final class Recovered implements StateRecovery.Memory {
         @Override

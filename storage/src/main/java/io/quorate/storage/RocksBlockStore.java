@@ -24,7 +24,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.View;
 import io.quorate.storage.Records.HeadMark;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -70,7 +69,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private final PendingWrite pendingWrite = new PendingWrite();
     private final StateIndex index;
     private final RecentState recent;
-    private final SyncedHeight synced;
+
+    /** Empty if the store is read-only. */
+    private final Optional<SyncedHeight> synced;
+
     private volatile Optional<Head> head;
     private volatile Height oldest;
     /** The oldest epoch whose certificates are kept. */
@@ -87,10 +89,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Blocks below a height are removed. Their space can be freed once no view of the database sees them. */
     private record Removed(Height below, BooleanSupplier unseen) {}
 
-    private RocksBlockStore(Database database, SyncedHeight synced, StateIndex index) {
+    /** @param checked the same store as it was read before, whose state need not be recovered again */
+    private RocksBlockStore(
+            BasePath base, Database database, StateIndex index, boolean writable, Optional<RocksBlockStore> checked) {
         this.database = database;
         this.index = index;
-        this.synced = synced;
         this.head = readHead();
         this.unsynced = head.isPresent();
         this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
@@ -101,8 +104,15 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 .map(certificate -> certificate.round().epoch())
                 .or(() -> head.map(held -> held.epoch().epoch()))
                 .orElse(Epoch.ZERO);
-        synced.read().ifPresent(this::checkNotLost);
-        this.recent = recoverState();
+        SyncedHeight.read(base.database()).ifPresent(this::checkNotLost);
+        this.recent = checked.filter(before -> before.headId().equals(headId()))
+                .map(before -> new RecentState(database, before.recent))
+                .orElseGet(this::recoverState);
+        this.synced = writable ? Optional.of(SyncedHeight.open(base.database())) : Optional.empty();
+    }
+
+    private Optional<BlockId> headId() {
+        return head.map(last -> last.block().id());
     }
 
     /** Makes the state after the head from the last checkpoint and the log, and compares its root with the header. */
@@ -122,15 +132,33 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Opens or creates the store of a base path.
+     * Opens or creates the store of a base path. A store that is refused is not changed.
      *
      * @param chain the hash of the genesis file
      * @param index what the application can make anew of its state
      * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
      */
     public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
-        base.raiseFormat();
-        return open(base, chain, Database.open(base.database(), base.nativeLibraries(), limits), index);
+        return open(base, chain, limits, index, findReadOnly(base, chain, limits, index));
+    }
+
+    /**
+     * The same for a caller that has made its own checks first.
+     *
+     * @param checked what {@link #findReadOnly} gave; it is closed
+     */
+    public static RocksBlockStore open(
+            BasePath base, ChainId chain, RocksLimits limits, StateIndex index, Optional<RocksBlockStore> checked) {
+        checked.ifPresent(RocksBlockStore::close);
+        base.create();
+        Database database = Database.open(base.database(), base.libraryFallback(), limits);
+        try {
+            checkChain(base, database, chain);
+            return new RocksBlockStore(base, database, index, true, checked);
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
     }
 
     /**
@@ -139,30 +167,37 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      * @throws StorageException if there is none, it holds another chain, is damaged, or cannot be read
      */
     public static RocksBlockStore openReadOnly(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
-        if (!Files.exists(base.database().resolve("CURRENT"))) {
-            throw new StorageException("base path " + base.root() + " holds no chain: name that of a node that ran");
-        }
-        return open(base, chain, Database.openReadOnly(base.database(), base.nativeLibraries(), limits), index);
+        return findReadOnly(base, chain, limits, index)
+                .orElseThrow(() -> new StorageException(
+                        "base path " + base.root() + " holds no chain: name that of a node that ran"));
     }
 
-    private static RocksBlockStore open(BasePath base, ChainId chain, Database database, StateIndex index) {
-        boolean opened = false;
+    /** Like {@link #openReadOnly}; empty if the base path has no store. */
+    public static Optional<RocksBlockStore> findReadOnly(
+            BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+        if (StoreRestorer.isPossible(base)) {
+            refuseRemains(base);
+            return Optional.empty();
+        }
+        Database database = Database.openReadOnly(base.database(), base.libraryFallback(), limits);
         try {
-            checkChain(base, database, chain);
-            SyncedHeight synced = SyncedHeight.open(base.database());
-            try {
-                RocksBlockStore store = new RocksBlockStore(database, synced, index);
-                opened = true;
-                return store;
-            } finally {
-                if (!opened) {
-                    synced.close();
-                }
+            if (database.get(Column.META, CHAIN).isPresent()) {
+                checkChain(base, database, chain);
             }
-        } finally {
-            if (!opened) {
-                database.close();
-            }
+            return Optional.of(new RocksBlockStore(base, database, index, false, Optional.empty()));
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    /** A new store must not destroy what is left of a damaged one. */
+    static void refuseRemains(BasePath base) {
+        String[] data =
+                base.database().toFile().list((directory, name) -> name.endsWith(".sst") || name.endsWith(".log"));
+        if (StoreRestorer.isPossible(base) && data != null && data.length > 0) {
+            throw new StorageException("the database " + base.database()
+                    + " has data but no file CURRENT: move that directory away, and try again");
         }
     }
 
@@ -352,7 +387,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         if (unsynced) {
             pendingWrite.run(WRITE_TARGET, () -> {
                 database.sync();
-                head.ifPresent(durable -> synced.write(durable.block().height()));
+                head.ifPresent(
+                        durable -> synced.orElseThrow().write(durable.block().height()));
             });
             unsynced = false;
         }
@@ -518,7 +554,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public void close() {
         recent.close();
         database.close();
-        synced.close();
+        synced.ifPresent(SyncedHeight::close);
     }
 
     /** consensus.md, Evidence: certificates are kept for the evidence window. Only whole epochs are removed. */

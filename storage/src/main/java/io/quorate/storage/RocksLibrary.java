@@ -4,48 +4,44 @@ import io.quorate.protocol.port.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.rocksdb.NativeLibraryLoader;
 
 /** Loads RocksDB's native library. This must precede any use of RocksDB, which would choose a directory itself. */
 final class RocksLibrary {
+    private static boolean loaded;
+
     private RocksLibrary() {}
 
-    /** Unpacks the library into this directory. Uses a temporary one if the system runs no code from there. */
-    static void load(Path directory) {
+    /** Loads it from the system's temporary directory, or from {@code fallback} if that is read-only or runs no code. */
+    static synchronized void load(Path fallback) {
+        if (loaded) {
+            return;
+        }
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
-        } catch (IOException e) {
-            throw new StorageException(
-                    "cannot unpack the database library into " + directory + " (" + BasePath.reason(e)
-                            + "): free disk space or choose another --base-path",
-                    e);
-        } catch (UnsatisfiedLinkError refused) {
+            loadBelow(temporary);
+        } catch (IOException | RuntimeException | UnsatisfiedLinkError first) {
             try {
-                loadFromTemporaryDirectory();
-            } catch (IOException | UnsatisfiedLinkError e) {
+                loadBelow(fallback);
+            } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
                 throw new StorageException(
-                        "the database library loads neither from the base path nor from "
-                                + System.getProperty("java.io.tmpdir") + " (" + refused.getMessage()
+                        "the database library loads neither from " + temporary + " nor from " + fallback + " ("
+                                + (e instanceof IOException io ? BasePath.reason(io) : e.getMessage())
                                 + "): mount one of them writable and without noexec, or name such a directory in"
                                 + " QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR",
                         e);
             }
         }
+        loaded = true;
     }
 
-    /** A loaded library needs no file, so a killed process leaves none. */
-    private static void loadFromTemporaryDirectory() throws IOException {
-        Path directory = Files.createTempDirectory("quorate-native-");
+    /** A new directory holds no link. A loaded library needs no file, so it is deleted at once. */
+    private static void loadBelow(Path parent) throws IOException {
+        Path directory = Files.createTempDirectory(parent, "quorate-native-");
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
         } finally {
-            try (Stream<Path> files = Files.list(directory)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(directory);
+            Snapshots.delete(directory);
         }
     }
 }

@@ -113,8 +113,11 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             delete(snapshot); // what an interrupted deletion has left
             return true;
         }
-        try (BasePath locked = BasePath.open(snapshot)) {
-            delete(locked.root());
+        try {
+            BasePathLock lock = BasePathLock.exclusive(snapshot);
+            try (lock) {
+                delete(snapshot);
+            }
             return true;
         } catch (StorageException e) {
             return false;

@@ -15,11 +15,13 @@ import java.util.Optional;
  * #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
  */
 public record StagingDirectory(BasePath base, ChainId chain) implements StagingStore.Area {
+    static final String NAME = "restoring";
+
     /** The file that holds the height of a complete store. */
     static final String SEAL = "sealed";
 
     static Path in(BasePath base) {
-        return base.root().resolve("restoring");
+        return base.root().resolve(NAME);
     }
 
     @Override

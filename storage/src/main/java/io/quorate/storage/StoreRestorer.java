@@ -53,17 +53,13 @@ public final class StoreRestorer implements StagingStore {
                     base.database()
                             + " is a link, which a snapshot would replace: remove it, and put the whole base path on that volume");
         }
-        String[] data =
-                base.database().toFile().list((directory, name) -> name.endsWith(".sst") || name.endsWith(".log"));
-        if (isPossible(base) && data != null && data.length > 0) {
-            throw new StorageException("the database " + base.database()
-                    + " has data but no file CURRENT: move that directory away, and try again");
-        }
+        RocksBlockStore.refuseRemains(base);
     }
 
     /** Begins to restore the store of a base path, or goes on after an interruption. */
     public static StoreRestorer open(BasePath base, ChainId chain) {
         checkReplaceable(base);
+        base.create();
         Path directory = StagingDirectory.in(base);
         StagingDirectory staging = new StagingDirectory(base, chain);
         if (Files.exists(directory.resolve(StagingDirectory.SEAL))
@@ -73,7 +69,7 @@ public final class StoreRestorer implements StagingStore {
         BasePath own = BasePath.open(directory);
         boolean opened = false;
         try {
-            Database database = Database.open(own.database(), base.nativeLibraries(), RocksLimits.DEFAULT);
+            Database database = Database.open(own.database(), base.libraryFallback(), RocksLimits.DEFAULT);
             RocksBlockStore.checkChain(own, database, chain);
             StoreRestorer restorer = new StoreRestorer(own, database);
             opened = true;

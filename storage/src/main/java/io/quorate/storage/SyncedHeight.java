@@ -5,6 +5,7 @@ import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -45,11 +46,15 @@ final class SyncedHeight implements AutoCloseable {
     }
 
     /** The height; empty if it was never written or was lost in a crash. */
-    Optional<Height> read() {
-        try {
-            bytes.clear();
+    static Optional<Height> read(Path database) {
+        Path path = database.resolve(NAME);
+        if (Files.notExists(path)) {
+            return Optional.empty();
+        }
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
+            ByteBuffer bytes = ByteBuffer.allocate(BYTES);
             int count = file.read(bytes, 0);
-            if (count < BYTES || bytes.getInt(Long.BYTES) != crc()) {
+            if (count < BYTES || bytes.getInt(Long.BYTES) != crc(bytes)) {
                 return Optional.empty();
             }
             return Optional.of(new Height(bytes.getLong(0)));
@@ -61,7 +66,7 @@ final class SyncedHeight implements AutoCloseable {
     void write(Height height) {
         try {
             bytes.clear().putLong(height.number());
-            bytes.putInt(Long.BYTES, crc()).rewind();
+            bytes.putInt(Long.BYTES, crc(bytes)).rewind();
             file.write(bytes, 0);
         } catch (IOException e) {
             throw failed(path, e);
@@ -77,7 +82,7 @@ final class SyncedHeight implements AutoCloseable {
         }
     }
 
-    private int crc() {
+    private static int crc(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes.slice(0, Long.BYTES));
         return (int) crc.getValue();

@@ -94,7 +94,7 @@ class BasePathTest {
                             + text.substring(0, Math.min(64, text.length())).strip() + "'")
                     .hasMessageContaining("but this program knows 'quorate base path 7'");
         }
-        Files.writeString(directory.resolve("format"), "quorate base path 6\n");
+        Files.writeString(directory.resolve("format"), "quorate base path 7\n");
         BasePath.open(directory).close();
     }
 

@@ -140,6 +140,11 @@ class DamagedTableTest {
     }
 
     private Database database() {
+        if (Files.exists(directory.resolve("db/CURRENT"))) {
+            // as a node does at its start
+            Database.openReadOnly(directory.resolve("db"), directory, RocksLimits.SMALL)
+                    .close();
+        }
         return Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
     }
 

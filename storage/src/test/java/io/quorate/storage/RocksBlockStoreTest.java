@@ -76,9 +76,7 @@ class RocksBlockStoreTest {
             try (RocksBlockStore store = open(base)) {
                 store.sync();
             }
-            try (SyncedHeight synced = SyncedHeight.open(base.database())) {
-                assertThat(synced.read()).contains(new Height(1));
-            }
+            assertThat(SyncedHeight.read(base.database())).contains(new Height(1));
         }
     }
 

@@ -52,17 +52,16 @@ public record NodeKeys(
                     + PassphraseSource.VARIABLE);
         }
         Path basePath = config.storage().basePath();
-        Keystore keystore = open(basePath);
+        Keystore keystore = Keystore.openLazily(directory(basePath));
         SignatureScheme votes = Chains.votes(config.genesis());
         if (config.identity().development().isPresent()) {
             var keys = config.identity().development().get();
             Optional<KeyEntry> validator =
                     config.identity().validator() ? Optional.of(keys.validator(votes)) : Optional.empty();
             return new NodeKeys(
-                    keys.node(), ValidatorKeyring.fixed(validator), keys.account(votes), keystore, passphrase);
+                    keys.node(), ValidatorKeyring.fixed(validator), keys.account(votes), open(basePath), passphrase);
         }
-        KeyEntry node = load(keystore, KeyPurpose.NODE, passphrase)
-                .orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
+        Optional<KeyEntry> storedNode = load(keystore, KeyPurpose.NODE, passphrase);
         ValidatorKeyring validator = ValidatorKeyring.fixed(Optional.empty());
         if (config.identity().validator()) {
             KeyEntry key = load(keystore, KeyPurpose.VALIDATOR, passphrase)
@@ -79,8 +78,9 @@ public record NodeKeys(
             }
             validator = ValidatorKeyring.open(keystore, passphrase, key, votes);
         }
+        // Keys are generated only when all stored ones are accepted.
         KeyEntry account =
-                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), passphrase);
+                open(basePath).loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), passphrase);
         if (account.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(account.scheme())) {
             throw OperatorException.failure(
                     "the account key is of scheme " + account.scheme().id() + ", which chain "
@@ -95,6 +95,8 @@ public record NodeKeys(
                             "the account key is Ed25519, so a quantum computer could replace this validator: hold stake with an account of {}",
                             votes.newest().id());
         }
+        KeyEntry node =
+                storedNode.orElseGet(() -> keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, passphrase));
         return new NodeKeys(node, validator, account, keystore, passphrase);
     }
 

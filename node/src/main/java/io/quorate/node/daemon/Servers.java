@@ -17,8 +17,11 @@ import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.transport.Clocks;
+import io.quorate.node.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -65,7 +68,10 @@ final class Servers implements AutoCloseable {
     private static Servers start(NodeConfig config, Supplier<NodeKeys> keys, String operatorToken) {
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            Node node = Node.start(config, keys);
+            Node node = Node.start(config, () -> {
+                checkEnvironment(config);
+                return keys.get();
+            });
             opened.push(node);
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
             RpcConfig settings = settings(config.rpc());
@@ -91,6 +97,31 @@ final class Servers implements AutoCloseable {
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
             throw e;
+        }
+    }
+
+    /** The servers start last. What would stop them is looked for before the node writes to its base path. */
+    private static void checkEnvironment(NodeConfig config) {
+        checkPort(config.network().listen(), "port ", "--port");
+        checkPort(config.rpc().listen(), "RPC port ", "--rpc-port");
+        if (config.metrics().fixed()) {
+            checkPort(config.metrics().listen(), "metrics port ", "--prometheus-port");
+        }
+        config.rpc().tokenFile().filter(Files::exists).ifPresent(TokenFile::read);
+    }
+
+    private static void checkPort(InetSocketAddress address, String name, String option) {
+        // Bound but not listening, so that nobody connects to it.
+        try (Socket probe = new Socket()) {
+            probe.setReuseAddress(true);
+            probe.bind(address);
+        } catch (IOException e) {
+            throw OperatorException.failure(
+                    Transport.portTaken(e)
+                            ? name + address.getPort() + " is taken: choose another with " + option
+                            : "cannot listen on " + address.getHostString() + " port " + address.getPort() + " ("
+                                    + Transport.reason(e) + "): check the address, or choose another with " + option,
+                    e);
         }
     }
 

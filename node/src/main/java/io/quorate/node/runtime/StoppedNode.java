@@ -67,7 +67,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     private StoppedNode(Genesis genesis, Path basePath, Resources resources) {
         this.genesis = genesis;
         this.resources = resources;
-        BasePath base = resources.add(BasePath.open(basePath));
+        BasePath base = resources.add(BasePath.openReadOnly(basePath));
         this.store = resources.add(
                 RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages()));
         this.snapshot = replica(genesis, store).snapshot();

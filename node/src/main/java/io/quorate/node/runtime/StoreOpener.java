@@ -7,48 +7,105 @@ import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import io.quorate.storage.StagingDirectory;
-import io.quorate.storage.StoreRestorer;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens a node's store. A verified snapshot replaces it first: one that is waiting, or one that {@code --sync snapshot} fetches. */
-record StoreOpener(NodeConfig config, SnapshotService.Setup sync) {
+/**
+ * Opens a node's store in two steps. {@link #check} finds the reasons to refuse the base path, and only reads. {@link #open} writes. A
+ * verified snapshot replaces the store first: one that is waiting, or one that {@code --sync snapshot} fetches.
+ */
+final class StoreOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** @param network creates a network to fetch a snapshot from */
-    RocksBlockStore open(Supplier<PeerNetwork> network) {
-        installSealed();
-        if (config.storage().sync() == NodeConfig.Sync.SNAPSHOT) {
-            if (!StoreRestorer.isPossible(sync.base())) {
-                RocksBlockStore present = open();
-                if (height(present).isAfter(Height.ZERO)) {
-                    return present;
-                }
-                present.close();
+    private final NodeConfig config;
+    private final Genesis genesis;
+    private final BasePath base;
+    private final StagingDirectory staging;
+
+    /** The present store, read-only. */
+    private Optional<RocksBlockStore> stored;
+
+    StoreOpener(NodeConfig config, BasePath base) {
+        this.config = config;
+        this.genesis = config.genesis();
+        this.base = base;
+        this.staging = new StagingDirectory(base, genesis.chain());
+        this.stored = read();
+    }
+
+    private Optional<RocksBlockStore> read() {
+        return RocksBlockStore.findReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+    }
+
+    void check() {
+        FileSigningJournal.verify(base, genesis.chain());
+        Height head =
+                staging.sealed().filter(snapshot -> snapshot.isAfter(height())).orElseGet(this::height);
+        config.voting().haltHeight().ifPresent(halt -> {
+            if (head.isAfter(halt)) {
+                throw OperatorException.failure("--halt-height " + halt + " is past: the chain is at height " + head
+                        + " here; give a greater one, or none");
             }
-            if (config.voting().haltHeight().isPresent()) {
+            if (fetches(head)) {
                 throw OperatorException.failure("--sync snapshot may fetch a state above --halt-height: start without"
                         + " --halt-height until the snapshot is here, or use --sync blocks");
             }
+        });
+        if (head.equals(Height.ZERO) && !fetches(head)) {
+            requireInheritedState();
+        }
+        config.storage().trusted().ifPresent(pin -> {
+            Optional<BlockHeader> own =
+                    stored.flatMap(store -> BlockStore.ifReadable(() -> store.header(pin.height())));
+            if (own.isPresent() && !pin.is(own.get())) {
+                throw forked(pin, own.get().id());
+            }
+        });
+    }
+
+    static OperatorException forked(Pin trusted, BlockId found) {
+        return OperatorException.failure(
+                "this node has block " + found + " at the height of --trusted " + trusted
+                        + ": check the value; if it is right, the node has followed a fork, so keep its base path for quorate forensics");
+    }
+
+    /** @param network creates a network to fetch a snapshot from */
+    RocksBlockStore open(SnapshotService.Setup sync, Supplier<PeerNetwork> network) {
+        base.create();
+        installSealed();
+        if (fetches(height())) {
             SnapshotBootstrap.run(sync, network.get());
             installSealed();
+            requireInheritedState();
         }
-        return open();
+        Optional<RocksBlockStore> checked = stored;
+        stored = Optional.empty();
+        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages(), checked);
+    }
+
+    private boolean fetches(Height head) {
+        return config.storage().sync() == NodeConfig.Sync.SNAPSHOT && head.equals(Height.ZERO);
     }
 
     private void installSealed() {
-        StagingDirectory staging =
-                new StagingDirectory(sync.base(), config.genesis().chain());
         staging.sealed().ifPresent(snapshot -> {
             // The replica ran on after the seal. What it has reported as final must not be rolled back.
-            if (snapshot.isAfter(storedHeight())) {
+            if (snapshot.isAfter(height())) {
+                close();
                 staging.install();
+                stored = read();
                 LOG.info("the database now begins with the snapshot of block {}", snapshot);
             } else {
                 staging.discard();
@@ -56,27 +113,24 @@ record StoreOpener(NodeConfig config, SnapshotService.Setup sync) {
         });
     }
 
-    private Height storedHeight() {
-        if (StoreRestorer.isPossible(sync.base())) {
-            return Height.ZERO;
-        }
-        try (RocksBlockStore store = open()) {
-            return height(store);
-        }
+    private Height height() {
+        return stored.flatMap(BlockStore::head)
+                .map(head -> head.block().height())
+                .orElse(Height.ZERO);
     }
 
-    private static Height height(BlockStore store) {
-        return store.head().map(head -> head.block().height()).orElse(Height.ZERO);
-    }
-
-    private RocksBlockStore open() {
-        Genesis genesis = config.genesis();
-        if (genesis.restart().isPresent() && StoreRestorer.isPossible(sync.base())) {
+    private void requireInheritedState() {
+        if (genesis.restart().isPresent() && stored.isEmpty()) {
             throw OperatorException.failure(
-                    "chain " + genesis.name() + " begins with the state of an older chain, which "
-                            + sync.base().root()
+                    "chain " + genesis.name() + " begins with the state of an older chain, which " + base.root()
                             + " lacks: run quorate restart apply, or start with --sync snapshot once that chain has a block");
         }
-        return RocksBlockStore.open(sync.base(), genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+    }
+
+    /** Closes the read-only store, not the one that {@link #open} returned. */
+    @Override
+    public void close() {
+        stored.ifPresent(RocksBlockStore::close);
+        stored = Optional.empty();
     }
 }

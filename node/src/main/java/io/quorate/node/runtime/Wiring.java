@@ -148,8 +148,10 @@ final class Wiring {
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
         this.unverified = new UnverifiedMemory(genesis.limits().bytes());
-        BasePath base = resources.add(BasePath.open(config.storage().basePath()));
-        this.keys = keySource.get();
+        BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
+        StoreOpener opener = resources.add(new StoreOpener(config, base));
+        opener.check();
+        this.keys = keySource.get(); // the last check, and the first write
         SignatureScheme scheme = Chains.votes(genesis);
         SnapshotService.Setup sync = new SnapshotService.Setup(
                 new SyncConfig(
@@ -160,8 +162,7 @@ final class Wiring {
                 scheme,
                 base,
                 keys.validator()::holds);
-        this.store = resources.add(new StoreOpener(config, sync).open(() -> network(config, scheme)));
-        config.voting().haltHeight().ifPresent(this::checkAhead);
+        this.store = resources.add(opener.open(sync, () -> network(config, scheme)));
         FileSigningJournal journal =
                 resources.add(FileSigningJournal.open(base, genesis.chain(), JournalLimits.DEFAULT));
         this.events = timerThread("events", resources);
@@ -335,18 +336,7 @@ final class Wiring {
         if (status instanceof SyncStatus.Restored verified) {
             restored.complete(verified.snapshot());
         } else if (status instanceof SyncStatus.Forked fork) {
-            failure.complete(
-                    OperatorException.failure(
-                            "this node has block " + fork.found() + " at the height of --trusted " + fork.trusted()
-                                    + ": check the value; if it is right, the node has followed a fork, so keep its base path for quorate forensics"));
-        }
-    }
-
-    private void checkAhead(Height halt) {
-        Height head = store.head().map(top -> top.block().height()).orElse(Height.ZERO);
-        if (head.isAfter(halt)) {
-            throw OperatorException.failure("--halt-height " + halt + " is past: the chain is at height " + head
-                    + " here; give a greater one, or none");
+            failure.complete(StoreOpener.forked(fork.trusted(), fork.found()));
         }
     }
 

@@ -127,6 +127,7 @@ public final class ChainRestart implements AutoCloseable {
                     GenesisBlock.of(genesis, Ledger.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
             new StagingDirectory(base, genesis.chain()).install();
+            target.create();
             Files.move(base.database(), target.database(), StandardCopyOption.ATOMIC_MOVE);
         }
         try (FileChannel names = FileChannel.open(target.root(), StandardOpenOption.READ)) {

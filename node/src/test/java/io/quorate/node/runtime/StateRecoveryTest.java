@@ -277,16 +277,6 @@ class StateRecoveryTest {
     }
 
     @Test
-    void theFormatBeforeIsReadAndTheFirstWriteShutsOlderProgramsOut() throws IOException {
-        Path format = Files.writeString(directory.resolve("format"), "quorate base path 5\n");
-        try (BasePath base = BasePath.open(directory)) {
-            assertThat(format).hasContent("quorate base path 5");
-            open(base).close();
-            assertThat(format).hasContent("quorate base path 7");
-        }
-    }
-
-    @Test
     void aSnapshotDoesNotReplaceTheRemainsOfADatabase() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
             try (RocksBlockStore store = open(base)) {

@@ -1,0 +1,171 @@
+package io.quorate.node.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.Settings;
+import io.quorate.node.runtime.FileTrees;
+import io.quorate.node.runtime.FileTrees.Links;
+import io.quorate.node.runtime.LocalNodes;
+import io.quorate.node.runtime.Node;
+import io.quorate.protocol.types.Height;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** operations.md, Links and read-only access: a node that refuses to start changes no data. */
+class RefusedStartTest {
+    @TempDir
+    private static Path original = Path.of("");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeAll
+    static void runANode() throws Exception {
+        // By its file, since the name would imply development keys.
+        Files.write(original.resolve("genesis.json"), GenesisFile.write(Chains.load("dev")));
+        try (Node node = LocalNodes.start(new LocalNodes(original)
+                .config(
+                        DevelopmentKeys.ALICE,
+                        Map.of("chain", original.resolve("genesis.json").toString(), "halt-height", "2")))) {
+            node.halted().get(2, TimeUnit.MINUTES);
+        }
+    }
+
+    private Path base() {
+        return directory.resolve("base");
+    }
+
+    @BeforeEach
+    void copyIt() throws IOException {
+        Links.DIRECTORIES.copy(original.resolve("alice"), base(), directory.resolve("outside"));
+        Files.writeString(base().resolve("journal/next"), "left by a crash");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "chain, local, holds chain",
+        "halt-height, 1, is past",
+        "validator, true, no validator key",
+        "trusted, 1:1111111111111111111111111111111111111111111111111111111111111111, followed a fork",
+        "listen-addr, 192.0.2.1, cannot listen"
+    })
+    void forASetting(String name, String value, String reason) throws IOException {
+        assertRefused(Map.of(name, value), reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"port", "rpc-port", "prometheus-port"})
+    void forATakenPort(String name) throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertRefused(
+                    Map.of(name, String.valueOf(taken.getLocalPort())), "is taken: choose another with --" + name);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "format, has format",
+        "journal.id, does not name a journal",
+        "journal/current, signing journal",
+        "db/CURRENT, the database",
+        "keystore/account.json, key file",
+        "token, token file"
+    })
+    void forADamagedFile(String name, String reason) throws IOException {
+        Files.writeString(base().resolve(name), "damaged");
+        assertRefused(Map.of("rpc-token-file", base().resolve("token").toString()), reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"format, file is missing", "journal.id, is missing", "db/CURRENT, no file CURRENT"})
+    void forAMissingFile(String name, String reason) throws IOException {
+        Files.delete(base().resolve(name));
+        assertRefused(Map.of(), reason);
+    }
+
+    /** Recovery would delete the log, with the blocks behind the damage. */
+    @ParameterizedTest
+    @CsvSource({"[0-9]+.log", "MANIFEST.*"})
+    void forAFlippedBitInTheDatabase(String names) throws IOException {
+        for (Path file : FileTrees.below(directory.resolve("outside/db"))) {
+            if (String.valueOf(file.getFileName()).matches(names) && Files.size(file) > 0) {
+                byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 3] ^= 1;
+                Files.write(file, bytes);
+            }
+        }
+        assertRefused(Map.of(), "is damaged");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HARD", "SYMBOLIC", "DANGLING"})
+    void forALinkInPlaceOfAFileThatItWrites(Links links) throws IOException {
+        for (String name : FileTrees.WRITTEN) {
+            links.plant(base().resolve(name), directory.resolve("outside/key"));
+            assertRefused(Map.of(), name + " is a " + (links == Links.HARD ? "hard" : "symbolic") + " link");
+            Files.delete(base().resolve(name));
+            Files.writeString(base().resolve(name), "");
+        }
+    }
+
+    @Test
+    void butItStartsWithDirectoriesOnOtherVolumes() {
+        try (Node node = LocalNodes.start(config(Map.of()))) {
+            assertThat(node.consensus().head().height()).isEqualTo(new Height(2));
+        }
+    }
+
+    private NodeConfig config(Map<String, String> more) {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "chain",
+                original.resolve("genesis.json").toString(),
+                "base-path",
+                base().toString(),
+                "listen-addr",
+                "127.0.0.1",
+                "port",
+                "0",
+                "rpc-port",
+                "0"));
+        settings.putAll(more);
+        return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
+    }
+
+    private void assertRefused(Map<String, String> settings, String reason) throws IOException {
+        NodeConfig config = config(settings);
+        List<String> before = data();
+        assertThatThrownBy(() -> Servers.start(config, () -> NodeKeys.load(config, Map.of()))
+                        .close())
+                .hasMessageContaining(reason);
+        assertThat(data()).containsExactlyElementsOf(before);
+    }
+
+    /** The lock file gets the id of the process. */
+    private List<String> data() throws IOException {
+        return FileTrees.describe(directory).stream()
+                .filter(line -> !line.startsWith("base/lock "))
+                .toList();
+    }
+}

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.About;
-import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
 import io.quorate.client.RpcErrorException;
@@ -22,7 +21,6 @@ import io.quorate.node.rpc.methods.DecisionJson;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.ChainReceipt;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -34,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Signs transactions locally with an account's key and submits them through a node. The node never sees the key. */
-record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<OfflineVerifier> verifier) {
+record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<ReceiptTrust> verifier) {
     private static final Duration LIFETIME = Duration.ofMinutes(2);
     private static final Duration WAIT = Duration.ofSeconds(10);
 
@@ -43,9 +41,13 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
         this(client, account, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
     }
 
-    /** Creates a client for a known chain. Accepts only results that are proven against its genesis. */
-    static AccountClient of(RpcClient client, Signer account, Genesis genesis) {
-        return new AccountClient(client, account, genesis.chain(), Optional.of(new OfflineVerifier(genesis)));
+    /** Creates a client for a known chain. Accepts only results that are proven by receipts. */
+    static AccountClient of(RpcClient client, Signer account, ReceiptTrust trust) throws InterruptedException {
+        if (trust.trusted().isPresent()) {
+            // Any receipt shows whether the node can prove from that block, before a transaction is sent.
+            var unused = client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any"), "its state"));
+        }
+        return new AccountClient(client, account, trust.genesis().chain(), Optional.of(trust));
     }
 
     /**
@@ -61,13 +63,10 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
         return SecretBallot.of(topic, proven(verifier.get(), topic));
     }
 
-    private Outcome.Proven proven(OfflineVerifier genesis, String topic) throws InterruptedException {
+    private Outcome.Proven proven(ReceiptTrust trust, String topic) throws InterruptedException {
         return client.typed(
                 "chain.receipt",
-                node -> requireProven(
-                        node.receipt(new About.Decision(topic), Optional.empty()),
-                        "the decision " + Quoted.of(topic),
-                        genesis));
+                node -> trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic)));
     }
 
     /**
@@ -137,10 +136,8 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
             long height = answer.height().number();
             Receipt receipt = answer.receipt();
             if (verifier.isPresent()) {
-                Outcome.Proven proven = requireProven(
-                        node.receipt(new About.OfTransaction(transaction.id()), Optional.empty()),
-                        "transaction " + transaction.id(),
-                        verifier.get());
+                Outcome.Proven proven = verifier.get()
+                        .prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
                 height = proven.under().height().number();
                 receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
             }
@@ -177,16 +174,6 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<O
                 ? "; join once a quorum of the validators has signed its grant. See who has: quorate validator grant"
                         + " --account " + sender.address().toHex() + " --stake N"
                 : "";
-    }
-
-    /** @throws OperatorException if the receipt is refused */
-    static Outcome.Proven requireProven(ChainReceipt receipt, String what, OfflineVerifier verifier) {
-        Outcome outcome = verifier.verify(receipt, Optional.empty());
-        if (outcome instanceof Outcome.Refused refused) {
-            throw OperatorException.failure("the node's receipt of " + what + " is refused at check "
-                    + refused.check().id() + ": " + refused.reason());
-        }
-        return (Outcome.Proven) outcome;
     }
 
     /** Executes operations like {@link #perform}, and returns the result as JSON. */

@@ -3,7 +3,6 @@ package io.quorate.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.About;
-import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Quoted;
 import io.quorate.client.RpcErrorException;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  * @param receipted whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node's word is taken
  */
-record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional<OfflineVerifier> verifier)
+record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional<ReceiptTrust> verifier)
         implements DecisionWait.Question {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node proves only an older state";
@@ -109,11 +108,21 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
     /** Takes what the receipt shows from the receipt, and only the rest from the node's answer. */
     private DecisionWait.Answer withReceipt(RpcClient bounded, ObjectNode told)
             throws RpcErrorException, IOException, InterruptedException {
-        ChainReceipt receipt =
-                new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
-        verifier.ifPresent(genesis -> {
-            var unused = AccountClient.requireProven(receipt, "the decision " + Quoted.of(topic), genesis);
-        });
+        QuorateClient node = new QuorateClient(bounded.connection());
+        About about = new About.Decision(topic);
+        ChainReceipt receipt;
+        try {
+            receipt = verifier.isPresent() ? verifier.get().fetch(node, about) : node.receipt(about, Optional.empty());
+        } catch (RpcErrorException e) {
+            if (e.code() != NOT_FOUND) {
+                throw e;
+            }
+            // Not the decision is missing, but a block of the proof, such as the trusted one.
+            return new DecisionWait.Waiting(Optional.empty(), "the node gives no receipt: " + RpcClient.describe(e));
+        }
+        if (verifier.isPresent()) {
+            var unused = verifier.get().verify(receipt, "the decision " + Quoted.of(topic));
+        }
         if (receipt.claim() instanceof ChainReceipt.Entry entry && entry.value().isEmpty()) {
             // Another node made the receipt, because the first no longer answered.
             return new DecisionWait.Waiting(Optional.empty(), BEHIND);

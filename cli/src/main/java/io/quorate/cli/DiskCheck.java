@@ -6,6 +6,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.DatabaseDamage;
@@ -13,6 +14,7 @@ import io.quorate.storage.FileSigningJournal;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Checks the database and the signing journal of a stopped node, and shows the progress. */
@@ -27,17 +29,23 @@ final class DiskCheck {
     }
 
     /** Prints the result; false if something is wrong. */
-    static boolean run(Terminal terminal, Path path, Genesis genesis) {
+    static boolean run(Terminal terminal, Path path, Genesis genesis, Optional<Pin> trusted) {
         SignatureScheme votes = Chains.votes(genesis);
         try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
                 RocksBlockStore store =
                         RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+            trusted.ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
             DiskCheck check = new DiskCheck(terminal);
-            StoreCheck.Report report = StoreCheck.run(store, genesis, votes, check::show);
+            StoreCheck.Report report = StoreCheck.run(store, genesis, votes, trusted, check::show);
             FileSigningJournal.verify(base, genesis.chain());
             terminal.print("good: blocks " + report.from() + " to " + report.to() + " with " + report.transactions()
                     + " transactions and " + report.certificates() + " certificates, and the state with "
-                    + report.entries() + " entries");
+                    + report.entries() + " entries, verified " + TrustedOption.from(trusted));
+            if (report.to().isAfter(report.proven())) {
+                terminal.print("note: the blocks above " + report.proven()
+                        + " have no finalization here, as after a crash: they and the state are not proven final");
+            }
+            TrustedOption.note(trusted, terminal);
             return true;
         } catch (StoreCheck.WrongException e) {
             terminal.show("WRONG: " + e.getMessage());

@@ -17,6 +17,7 @@ import io.quorate.protocol.evidence.Forensics.Report;
 import io.quorate.protocol.evidence.Witness;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
@@ -30,8 +31,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,12 +47,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Compares the nodes' chains, and the certificates that each kept of the last 24 hours of block time, and"
                     + " reads the evidence for which the chain punished validators."
-                    + " Whoever is named is proven guilty by two signatures of its own, and to have been a validator from the"
-                    + " genesis file on: a forged disk, or a node that lies, names nobody.",
+                    + " Whoever is named is proven guilty by two signatures of its own: a forged disk, or a node that lies, incriminates nobody else."
+                    + " Validator sets and their powers are verified from --trusted, and before that block from genesis.",
             "",
             "Stopped nodes are given by their base paths, running ones by their RPC.",
             "",
-            "Exit status 0 if nothing was found, 1 if chains part or somebody is guilty.",
+            "Exit status 0 if nothing was found, 1 if chains part, one contradicts --trusted, or somebody is guilty.",
             ""
         },
         sortOptions = false,
@@ -85,6 +89,9 @@ final class ForensicsCommand implements Callable<Integer> {
                             + " none: no node is told another's.")
     private List<Path> tokenFiles = List.of();
 
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
+
     @Option(names = "--json", description = "Print JSON, with the evidence in hexadecimal.")
     private boolean json;
 
@@ -100,6 +107,7 @@ final class ForensicsCommand implements Callable<Integer> {
         if (!tokenFiles.isEmpty() && tokenFiles.size() != peers.size()) {
             throw OperatorException.usage("--rpc-token-file: give one for each --rpc, in their order");
         }
+        Optional<Pin> pin = trusted.pin();
         Genesis genesis = Chains.load(chain);
         Deque<AutoCloseable> open = new ArrayDeque<>();
         try {
@@ -115,16 +123,34 @@ final class ForensicsCommand implements Callable<Integer> {
                 witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), token), genesis.chain()));
                 names.add(peers.get(i));
             }
+            Optional<Forensics.TrustedSet> start = pin.map(
+                    block -> Forensics.TrustedSet.find(witnesses, block)
+                            .orElseThrow(
+                                    () -> OperatorException.failure(
+                                            "none of these nodes has the trusted block and its validator set: check --trusted, or add a node that has it")));
             Report report = Forensics.examine(
                     witnesses,
                     genesis.validators(),
+                    start,
                     Verifier.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
+            Predicate<Finding> pinned = finding -> start.filter(
+                            set -> set.covers(finding.evidence().round().epoch()))
+                    .isPresent();
+            List<String> conflicting =
+                    pin.map(block -> conflicting(witnesses, block)).orElse(List.of());
             if (json) {
-                terminal.print(CliJson.pretty(json(report, genesis)));
+                ObjectNode answer = json(report, genesis, pinned);
+                conflicting.forEach(answer.putArray("contradictTrusted")::add);
+                terminal.print(CliJson.pretty(answer));
             } else {
                 text(report, genesis).forEach(terminal::print);
+                conflicting.forEach(name -> terminal.print(name + " holds another block at the trusted height."));
+                if (!report.findings().stream().allMatch(pinned)) {
+                    terminal.print(
+                            "note: powers are verified from genesis only; give --trusted HEIGHT:ID with a block from before these votes");
+                }
             }
-            return report.forks().isEmpty() && report.findings().isEmpty() ? 0 : 1;
+            return report.forks().isEmpty() && report.findings().isEmpty() && conflicting.isEmpty() ? 0 : 1;
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } finally {
@@ -132,6 +158,17 @@ final class ForensicsCommand implements Callable<Integer> {
                 open.pop().close();
             }
         }
+    }
+
+    private List<String> conflicting(List<Witness> witnesses, Pin pin) {
+        return IntStream.range(0, witnesses.size())
+                .filter(i -> witnesses
+                        .get(i)
+                        .header(pin.height())
+                        .filter(header -> !pin.is(header))
+                        .isPresent())
+                .mapToObj(names::get)
+                .toList();
     }
 
     private static RocksBlockStore open(Path path, Genesis genesis, Deque<AutoCloseable> open) {
@@ -190,7 +227,7 @@ final class ForensicsCommand implements Callable<Integer> {
                         .collect(Collectors.joining(" and "));
     }
 
-    private ObjectNode json(Report report, Genesis genesis) {
+    private ObjectNode json(Report report, Genesis genesis, Predicate<Finding> pinned) {
         ObjectNode node = CliJson.object();
         ArrayNode forks = node.putArray("forks");
         for (Fork fork : report.forks()) {
@@ -214,6 +251,7 @@ final class ForensicsCommand implements Callable<Integer> {
                     .put("round", finding.evidence().round().toString())
                     .put("power", finding.power().units())
                     .put("totalPower", finding.total().units())
+                    .put("pinned", pinned.test(finding))
                     .put("evidence", proofs.indexOf(finding.evidence()));
         }
         // One piece of evidence can prove several validators guilty.

@@ -1,11 +1,9 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Quoted;
 import io.quorate.client.ReceiptJson;
 import io.quorate.client.text.Durations;
-import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainReceipt;
@@ -71,6 +69,9 @@ final class GateCommand implements Callable<Integer> {
     private Optional<String> chain = Optional.empty();
 
     @Mixin
+    private final TrustedOption trusted = new TrustedOption();
+
+    @Mixin
     private final ClientOptions node = new ClientOptions();
 
     @Mixin
@@ -93,7 +94,7 @@ final class GateCommand implements Callable<Integer> {
     private int await() throws InterruptedException {
         Optional<Duration> limit = timeout.map(
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
-        Optional<OfflineVerifier> verifier = chain.map(Chains::load).map(OfflineVerifier::new);
+        Optional<ReceiptTrust> verifier = trusted.receipts(chain);
         DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent() || chain.isPresent(), verifier);
         DecisionWait wait = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress);
         DecisionWait.Outcome outcome = wait.until(limit);
@@ -105,6 +106,7 @@ final class GateCommand implements Callable<Integer> {
                 .put("approved", approved)
                 .put("timedOut", !outcome.closed())
                 .put("proven", outcome.closed() && verifier.isPresent())
+                .put("pinned", outcome.closed() && trusted.pin().isPresent())
                 .put("verdict", verdict);
         outcome.decision().ifPresent(decision -> answer.set("decision", decision));
         if (!node.printed(answer, terminal)) {
@@ -144,7 +146,7 @@ final class GateCommand implements Callable<Integer> {
                     + timeout.orElseThrow(() -> new IllegalStateException("timed out without a time-out"))
                     + ": " + outcome.reason();
         }
-        String proven = chain.isPresent() ? " (proven)" : "";
+        String proven = chain.isPresent() ? " (proven " + TrustedOption.from(trusted.pin()) + ")" : "";
         if (approved) {
             return "PASSED: " + name + " is decided: " + Quoted.of(expected) + proven;
         }

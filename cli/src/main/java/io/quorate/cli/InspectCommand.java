@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
         header = "Serve the RPC over what a stopped or crashed node left on its disk; change nothing.",
         description = {
             "All commands that read work as with a running node: status, decision, kv get, receipt. /health answers 503.",
+            "Nothing is verified: see quorate verify --base-path.",
             ""
         },
         footer = {

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Witness;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -87,11 +85,11 @@ final class PeerWitness implements Witness {
     }
 
     @Override
-    public Optional<BlockId> block(Height height) {
+    public Optional<BlockHeader> header(Height height) {
         return ask(
                         "chain.block",
                         CliJson.object().put("height", height.number()).put("limit", 0))
-                .map(block -> parse(() -> new BlockId(Hash.fromHex(text(block, "id")))));
+                .map(block -> parse(() -> BlockHeader.fromBytes(bytes(block, "header"))));
     }
 
     @Override

@@ -49,11 +49,8 @@ final class ReceiptCommand implements Callable<Integer> {
     @Option(names = "--protobuf", description = "The shorter form, for programs. Needs --out.")
     private boolean protobuf;
 
-    @Option(
-            names = "--trusted",
-            paramLabel = "HEIGHT:ID",
-            description = "Begin at this block, which whoever verifies pins too, instead of at genesis.")
-    private Optional<String> trusted = Optional.empty();
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
 
     @Mixin
     private final NodeOptions node = new NodeOptions();
@@ -126,11 +123,15 @@ final class ReceiptCommand implements Callable<Integer> {
         if (protobuf && out.isEmpty()) {
             throw OperatorException.usage("--protobuf: give --out FILE too, it is not for terminals");
         }
-        Optional<Pin> pin = trusted.map(VerifyCommand::pin);
+        Optional<Pin> pin = trusted.pin();
         About about = subject.about();
         ChainReceipt receipt = consistency
                 .forRead(node.client())
                 .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
+        if (pin.isPresent() && !pin.get().isIn(receipt)) {
+            throw OperatorException.failure(
+                    "the node's receipt lacks the trusted block: check --trusted; if it is right, ask another node");
+        }
         byte[] bytes = protobuf ? StoredForms.encode(receipt) : ReceiptJson.write(receipt);
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
@@ -144,7 +145,8 @@ final class ReceiptCommand implements Callable<Integer> {
                     + Instant.ofEpochMilli(unexecuted.expiry().millis()));
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
-                + " verify " + file + " --chain GENESIS");
+                + " verify " + file + " --chain GENESIS"
+                + pin.map(block -> " --trusted " + block).orElse(""));
         return 0;
     }
 }

@@ -1,19 +1,16 @@
 package io.quorate.cli;
 
 import io.quorate.client.text.Nearest;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.ChainRestart;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.FileSigningJournal;
-import io.quorate.storage.RocksBlockStore;
-import io.quorate.storage.RocksLimits;
 import io.quorate.storage.StoreRestorer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,10 +51,16 @@ record RestartCommand(Terminal terminal) {
                 description = "The last state of the old chain: see quorate snapshot export.")
         private Path file = Path.of("");
 
-        ChainRestart open(Path scratch) {
+        @Mixin
+        private final SnapshotTrustOptions trust = new SnapshotTrustOptions();
+
+        SnapshotVerifier verifier() {
+            return trust.verifier(Chains.load(chain));
+        }
+
+        ChainRestart open(SnapshotVerifier verifier, Path scratch) {
             try {
-                return FileErrors.explain(
-                        "cannot read " + file, () -> ChainRestart.from(file, Chains.load(chain), scratch));
+                return FileErrors.explain("cannot read " + file, () -> ChainRestart.from(file, verifier, scratch));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
             }
@@ -84,11 +87,12 @@ record RestartCommand(Terminal terminal) {
             throw OperatorException.usage("restart plan: a chain needs validators: give --keep or --validator");
         }
         List<Genesis.Member> members = new ArrayList<>(added.members());
+        SnapshotVerifier verifier = source.verifier();
         // Beside the result, since the system's temporary directory may be too small for a state.
         Path scratch = FileErrors.explain(
                 "cannot write " + out,
                 () -> Files.createTempDirectory(out.toAbsolutePath().resolveSibling(""), "restarting-"));
-        try (ChainRestart restart = source.open(scratch)) {
+        try (ChainRestart restart = source.open(verifier, scratch)) {
             List<Genesis.Member> old = restart.validators();
             kept.stream()
                     .flatMap(names -> Stream.of(names.split(",", -1)))
@@ -96,6 +100,7 @@ record RestartCommand(Terminal terminal) {
             byte[] bytes = restart.plan(members);
             FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
             show(GenesisFile.parse(bytes, out.toString()), old);
+            showTrust(verifier);
             terminal.print("wrote " + out + ": compare the chain id with the other operators");
             return 0;
         } catch (StorageException e) {
@@ -128,31 +133,24 @@ record RestartCommand(Terminal terminal) {
                             + " interruption, run it again.%n",
             sortOptions = false,
             footer = {"", "Example:", APPLY})
-    int apply(
-            @Mixin Source source,
-            @Mixin ChainOption chain,
-            @Mixin BasePathOption base,
-            @Option(
-                            names = "--old-base-path",
-                            paramLabel = "DIR",
-                            description =
-                                    "Your old node, if you have one. It must be stopped, and have no later block.")
-                    Optional<Path> oldBase) {
+    int apply(@Mixin Source source, @Mixin ChainOption chain, @Mixin BasePathOption base) {
         Genesis genesis = chain.genesis();
-        Genesis.Restart origin = genesis.restart()
-                .orElseThrow(() -> OperatorException.usage(
-                        "--chain names no restarted chain: give the file that quorate restart plan wrote"));
+        if (genesis.restart().isEmpty()) {
+            throw OperatorException.usage(
+                    "--chain names no restarted chain: give the file that quorate restart plan wrote");
+        }
+        SnapshotVerifier verifier = source.verifier();
         try {
-            oldBase.ifPresent(path -> requireNothingLost(path, origin));
-            fill(base.path(), genesis, source);
+            fill(base.path(), genesis, source, verifier);
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }
-        terminal.print(base.path() + " has the first state of the new chain, proven from the old genesis");
+        showTrust(verifier);
+        terminal.print(base.path() + " has the first state of the new chain");
         return 0;
     }
 
-    private void fill(Path path, Genesis genesis, Source source) {
+    private void fill(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
         try (BasePath target = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(target)) {
                 throw OperatorException.failure(
@@ -162,7 +160,7 @@ record RestartCommand(Terminal terminal) {
             FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
             Path scratch = target.root().resolve("restarting");
             SnapshotCommand.delete(scratch);
-            try (ChainRestart restart = source.open(scratch)) {
+            try (ChainRestart restart = source.open(verifier, scratch)) {
                 restart.apply(genesis, target);
                 show(genesis, restart.validators());
             } catch (IOException e) {
@@ -173,24 +171,9 @@ record RestartCommand(Terminal terminal) {
         }
     }
 
-    /** A snapshot proves that its block is final, but not that it is the last one. Only the survivors know that. */
-    private static void requireNothingLost(Path path, Genesis.Restart origin) {
-        try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
-                RocksBlockStore store =
-                        RocksBlockStore.openReadOnly(base, origin.chain(), RocksLimits.SMALL, new TreePages())) {
-            Height head = store.head().map(top -> top.block().height()).orElse(Height.ZERO);
-            if (head.isAfter(origin.height())) {
-                throw OperatorException.failure(
-                        path + " has final block " + head + ", and the restart would undo all after block "
-                                + origin.height() + ": export this node's state, and let all operators plan with that");
-            }
-            if (store.header(origin.height())
-                    .filter(own -> !own.id().equals(origin.block()))
-                    .isPresent()) {
-                throw OperatorException.failure(path + " has another block " + head
-                        + " than the new genesis names: look for a fork with quorate forensics");
-            }
-        }
+    private void showTrust(SnapshotVerifier verifier) {
+        terminal.print("the snapshot is verified " + TrustedOption.from(verifier.start()));
+        TrustedOption.note(verifier.start(), terminal);
     }
 
     private void show(Genesis genesis, List<Genesis.Member> old) {

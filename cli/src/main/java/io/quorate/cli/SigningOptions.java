@@ -4,12 +4,11 @@ import io.quorate.crypto.keystore.KeyDescription;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.Genesis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options for signing locally with a key file, and for verifying the results locally. */
@@ -35,20 +34,21 @@ final class SigningOptions {
                     + " word is taken for both.")
     private Optional<String> chain = Optional.empty();
 
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
+
     /** The client that signs locally; empty if {@code --key} was not given. */
     Optional<AccountClient> account(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
-            if (chain.isPresent() || passphraseFile.isPresent()) {
-                throw OperatorException.usage("--chain and --passphrase-file go with --key FILE");
+            if (chain.isPresent() || passphraseFile.isPresent() || trusted.pin().isPresent()) {
+                throw OperatorException.usage("--trusted, --chain and --passphrase-file go with --key FILE");
             }
             return Optional.empty();
         }
+        Optional<ReceiptTrust> trust = trusted.receipts(chain);
         Signer signer = load(file.get(), terminal);
-        Optional<Genesis> genesis = chain.map(Chains::load);
         return Optional.of(
-                genesis.isPresent()
-                        ? AccountClient.of(client, signer, genesis.get())
-                        : new AccountClient(client, signer));
+                trust.isPresent() ? AccountClient.of(client, signer, trust.get()) : new AccountClient(client, signer));
     }
 
     private Signer load(Path path, Terminal terminal) {

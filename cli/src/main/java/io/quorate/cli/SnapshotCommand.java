@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
-import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.state.TreePages;
-import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;
 import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
@@ -80,6 +80,7 @@ record SnapshotCommand(Terminal terminal) {
     int export(
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
+            @Mixin TrustedOption trusted,
             @Option(names = "--height", paramLabel = "N", description = "Another snapshot: see quorate snapshot list.")
                     Optional<Long> height,
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
@@ -92,7 +93,9 @@ record SnapshotCommand(Terminal terminal) {
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
                 RocksBlockStore store =
                         RocksBlockStore.openReadOnly(source, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
-            BlockHeader header = FileErrors.explain("cannot write " + file, () -> write(store, genesis, file));
+            trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
+            BlockHeader header =
+                    FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));
             terminal.print("wrote the state of block " + header.height() + " (" + header.id() + ") to " + file);
             return 0;
         } catch (StorageException e) {
@@ -101,10 +104,11 @@ record SnapshotCommand(Terminal terminal) {
     }
 
     /** Leaves no incomplete file. */
-    private static BlockHeader write(RocksBlockStore store, Genesis genesis, Path file) throws IOException {
+    private static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<Pin> trusted, Path file)
+            throws IOException {
         boolean written = false;
         try {
-            BlockHeader header = SnapshotFile.write(store, genesis, file);
+            BlockHeader header = SnapshotFile.write(store, genesis, trusted, file);
             written = true;
             return header;
         } finally {
@@ -141,56 +145,60 @@ record SnapshotCommand(Terminal terminal) {
 
     @Command(
             name = "import",
-            header = "Fill a new node's base path from a file, after verifying it from genesis.",
+            header = "Fill a new node's base path from a file, after verifying it.",
             footer = {"", "Example:", "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot"
             })
     int importFile(
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
+            @Mixin SnapshotTrustOptions trust,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
-        BlockHeader header = restore(file, chain.genesis(), base.path());
+        SnapshotVerifier verifier = trust.verifier(chain.genesis());
+        BlockHeader header = restore(file, verifier, base.path());
         terminal.print(base.path() + " begins with the state of block " + header.height() + " (" + header.id()
-                + "); start a node there, and it fetches the later blocks");
+                + "), verified " + TrustedOption.from(verifier.start())
+                + "; start a node there, and it fetches the later blocks");
+        TrustedOption.note(verifier.start(), terminal);
         return 0;
     }
 
     @Command(
             name = "verify",
-            header = "Check that a file holds the whole state of a final block, given only genesis.",
+            header = "Check that a file holds the whole state of a final block.",
             description = {"", "This writes the state to a temporary directory, which is deleted at the end.", ""},
             footer = {"", "Example:", "  quorate snapshot verify --chain mine.json --in state.snapshot"})
     int verify(
             @Mixin ChainOption chain,
+            @Mixin SnapshotTrustOptions trust,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
         Genesis genesis = chain.genesis();
+        SnapshotVerifier verifier = trust.verifier(genesis);
         Path temporary =
                 FileErrors.explain("cannot make a temporary directory", () -> Files.createTempDirectory("quorate-"));
         try {
-            BlockHeader header = restore(file, genesis, temporary);
+            BlockHeader header = restore(file, verifier, temporary);
             terminal.print("valid: the whole state of block " + header.height() + " (" + header.id() + ") of chain "
-                    + genesis.name() + ", proven from genesis");
+                    + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
+            TrustedOption.note(verifier.start(), terminal);
             return 0;
         } finally {
             delete(temporary);
         }
     }
 
-    private static BlockHeader restore(Path file, Genesis genesis, Path path) {
-        SignatureScheme votes = Chains.votes(genesis);
+    private static BlockHeader restore(Path file, SnapshotVerifier verifier, Path path) {
         try (BasePath base = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(base)) {
                 throw OperatorException.failure(path + " has blocks already: choose another --base-path");
             }
-            FileSigningJournal.verify(base, genesis.chain());
-            return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, genesis, votes, base));
+            FileSigningJournal.verify(base, verifier.genesis().chain());
+            return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, verifier, base));
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(
-                    file + " is refused: " + e.getMessage() + "; it is damaged or of another chain, so get it again",
-                    e);
+            throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
         }
     }
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,11 +56,8 @@ final class VerifyCommand implements Callable<Integer> {
             description = "The chain's genesis file, or the name of a development chain.")
     private String chain = "";
 
-    @Option(
-            names = "--trusted",
-            paramLabel = "HEIGHT:ID",
-            description = "A block that you know to be final from elsewhere: the receipt must show it too.")
-    private Optional<String> trusted = Optional.empty();
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -68,19 +66,15 @@ final class VerifyCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    static Pin pin(String text) {
-        return OperatorException.check("--trusted " + text + ": ", () -> Pin.parse(text));
-    }
-
     @Override
     public Integer call() {
         if (file.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage("verify: give a receipt's file, or --base-path DIR");
         }
         if (basePath.isPresent()) {
-            return DiskCheck.run(terminal, basePath.get(), Chains.load(chain)) ? 0 : 1;
+            return DiskCheck.run(terminal, basePath.get(), Chains.load(chain), trusted.pin()) ? 0 : 1;
         }
-        Optional<Pin> pin = trusted.map(VerifyCommand::pin);
+        Optional<Pin> pin = trusted.pin();
         Genesis genesis = Chains.load(chain);
         OfflineVerifier verifier = new OfflineVerifier(genesis);
         Outcome outcome = verifier.verify(bytes(file.orElseThrow()), pin);
@@ -92,9 +86,7 @@ final class VerifyCommand implements Callable<Integer> {
             if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
                 terminal.print("signed with " + String.join(" and ", fact.schemes()));
             }
-            if (!fact.pinned()) {
-                terminal.print("note: " + OfflineVerifier.UNPINNED);
-            }
+            TrustedOption.note(pin, terminal);
         } else if (outcome instanceof Outcome.Refused refused) {
             terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason());
         }

@@ -14,8 +14,8 @@ import java.util.Optional;
  * files. Malformed receipts are refused without an exception. Thread-safe.
  *
  * <p>Without a pin, the result relies on the assumption that no quorum of past validators ever signed a second history,
- * even long after they left (weak subjectivity). A pin is a block known from a trusted source; it removes this
- * assumption.
+ * even long after they left (weak subjectivity). A pin is a block known from a trusted source; it limits this
+ * assumption to the validators of that block and later ones.
  */
 public final class OfflineVerifier {
     /** The warning for users who verify without a pin. */

@@ -102,7 +102,7 @@ class VotingOverRpcTest {
         Programs.Ran gate = runScript(blocks.get(10)); // says on standard error which file it wrote
         assertThat(gate.status()).as(gate.toString()).isZero();
         assertThat(gate.out())
-                .contains("PASSED: \"release-7\" is decided: \"approve\" (proven)")
+                .contains("PASSED: \"release-7\" is decided: \"approve\" (proven from genesis only)")
                 .containsPattern("vote +globex.cleo +\"approve\"")
                 .contains("proven: decision \"release-7\" is DECIDED");
         assertBallotsArePrivate();

@@ -165,7 +165,7 @@ final class Database implements AutoCloseable {
             RocksDB.listColumnFamilies(options, directory.toString())
                     .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
             // None are listed if the manifest is damaged. Opening then says why.
-List<Column> present = Stream.of(Column.values())
+            List<Column> present = Stream.of(Column.values())
                     .filter(column -> labels.isEmpty() || labels.contains(column.toString()))
                     .toList();
             DamageRegistry damage = new DamageRegistry(directory, false);

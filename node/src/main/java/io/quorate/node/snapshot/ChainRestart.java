@@ -14,6 +14,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
@@ -33,8 +34,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Restarts a chain from a snapshot with other validators: see chain-restart.md, More than a third is lost for good. It trusts
- * only the old genesis. All work happens in a scratch directory, and one rename gives the result to a base path. So a
+ * Restarts a chain from a snapshot with other validators: see chain-restart.md, More than a third is lost for good.
+ * All work happens in a scratch directory, and one rename gives the result to a base path. So a
  * crash leaves the base path without a store or with a whole one. Makes one plan or one store. Not thread-safe.
  */
 public final class ChainRestart implements AutoCloseable {
@@ -59,11 +60,11 @@ public final class ChainRestart implements AutoCloseable {
      * @param scratch an empty directory, which the caller deletes after closing the result
      * @throws IllegalArgumentException with the reason, if the file is damaged or proves nothing
      */
-    public static ChainRestart from(Path snapshot, Genesis old, Path scratch) throws IOException {
+    public static ChainRestart from(Path snapshot, SnapshotVerifier verifier, Path scratch) throws IOException {
         BasePath base = BasePath.open(scratch.resolve("old"));
         try {
-            SnapshotFile.restore(snapshot, old, Chains.votes(old), base);
-            return new ChainRestart(old, scratch, base);
+            SnapshotFile.restore(snapshot, verifier, base);
+            return new ChainRestart(verifier.genesis(), scratch, base);
         } catch (IOException | RuntimeException e) {
             base.close();
             throw e;

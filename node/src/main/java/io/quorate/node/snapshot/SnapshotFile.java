@@ -1,18 +1,22 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
-import io.quorate.protocol.receipt.ReceiptBuilder;
-import io.quorate.protocol.receipt.ReceiptVerifier;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.Restoration;
+import io.quorate.protocol.sync.SnapshotProver;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.storage.BasePath;
@@ -36,22 +40,26 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A snapshot as one file, which another node can start from. It holds what peers send each other: an offer, then parts,
+ * A snapshot as one file, which another node can start from. It holds what peers send each other: a reply with an offer, then parts,
  * each after its length of 4 bytes. A length of 0 and a CRC32C of 8 bytes end the file.
  */
 public final class SnapshotFile {
-    private static final byte[] MARK = "quorate snapshot 1\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MARK = "quorate snapshot 2\n".getBytes(StandardCharsets.US_ASCII);
+
+    private static final String GET_AGAIN = "it is damaged or of another chain, so get it again";
 
     private SnapshotFile() {}
 
     /**
      * Writes the state after the newest block of a store to a new file.
      *
+     * @param trusted a block from which the file is to be verifiable, besides genesis
      * @return the header of that block
      * @throws StorageException if the block can't be proven yet
      * @throws IOException if the file exists, or can't be written; then it is incomplete
      */
-    public static BlockHeader write(RocksBlockStore store, Genesis genesis, Path file) throws IOException {
+    public static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<Pin> trusted, Path file)
+            throws IOException {
         Head head = store.head().orElseThrow(() -> new StorageException("this base path has no blocks yet"));
         BlockHeader header = head.block().header();
         if (store.finalization(header.height()).isEmpty()) {
@@ -59,17 +67,25 @@ public final class SnapshotFile {
                     + ", became final by the certificate of a later one: start the node for a moment, or take an older"
                     + " snapshot");
         }
-        Offer offer = new ReceiptBuilder(store, genesis)
-                .path(header, head.epoch())
-                .map(path -> new Offer(path, head.block(), head.epoch().set()))
+        SnapshotProver prover = new SnapshotProver(store, genesis);
+        Offer offer = prover.offer(head.block())
                 .orElseThrow(() -> new StorageException("the validators changed too often to prove block "
                         + header.height() + " from genesis in one file"));
+        Reply proof = prover.prove(offer, trusted.map(Pin::height));
+        if (trusted.isPresent()) {
+            new SnapshotVerifier(genesis, Chains.votes(genesis), Optional.empty(), trusted)
+                    .verify(proof, header.time())
+                    .ifPresent(rejection -> {
+                        throw new StorageException(rejection.reason()
+                                + " here: give a later --trusted block, or export from an archive node");
+                    });
+        }
         CRC32C sum = new CRC32C();
         try (StateView view = store.snapshot();
                 DataOutputStream out = new DataOutputStream(new CheckedOutputStream(
                         new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sum))) {
             out.write(MARK);
-            write(out, offer);
+            write(out, proof);
             for (int level = 0; level < LedgerSnapshots.LEVELS; level++) {
                 if (write(out, view, LedgerSnapshots.level(level)) == 0) {
                     break;
@@ -104,24 +120,24 @@ public final class SnapshotFile {
     }
 
     /**
-     * Verifies a file from genesis, and makes its state the store of a base path that has none.
+     * Verifies a file, and makes its state the store of a base path that has none.
      *
      * @return the header of the block after which the state is
-     * @throws IllegalArgumentException with the reason, if the file is damaged or proves nothing
+     * @throws IllegalArgumentException with the reason and advice, if the file is damaged or proves nothing
      */
-    public static BlockHeader restore(Path file, Genesis genesis, SignatureScheme votes, BasePath base)
-            throws IOException {
+    public static BlockHeader restore(Path file, SnapshotVerifier verifier, BasePath base) throws IOException {
         CRC32C sum = new CRC32C();
+        Genesis genesis = verifier.genesis();
         try (DataInputStream in = new DataInputStream(
                         new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), sum));
-                Restoration restoration = SnapshotService.restoration(genesis, votes, base)) {
+                Restoration restoration = SnapshotService.restoration(genesis, verifier.votes(), base)) {
+            Offer offer = verifiedOffer(in, verifier);
             boolean finished = false;
             try {
-                Offer offer =
-                        read(in, restoration, new ReceiptVerifier(genesis, votes, (kind, name) -> Optional.empty()));
+                readState(in, restoration, offer);
                 // The proofs cover the state, but not all bytes around it.
                 if (sum.getValue() != in.readLong()) {
-                    throw new IllegalArgumentException("the file is damaged");
+                    throw damaged("its checksum is wrong");
                 }
                 restoration.seal(offer).ifPresent(SnapshotFile::refuse);
                 new StagingDirectory(base, genesis.chain()).install();
@@ -136,18 +152,41 @@ public final class SnapshotFile {
     }
 
     private static void refuse(String reason) {
-        throw new IllegalArgumentException(reason);
+        throw damaged(reason);
     }
 
-    private static Offer read(DataInputStream in, Restoration restoration, ReceiptVerifier verifier)
-            throws IOException {
+    private static IllegalArgumentException damaged(String reason) {
+        return new IllegalArgumentException(reason + "; " + GET_AGAIN);
+    }
+
+    private static Offer verifiedOffer(DataInputStream in, SnapshotVerifier verifier) throws IOException {
         if (!Arrays.equals(in.readNBytes(MARK.length), MARK)) {
-            throw new IllegalArgumentException("this is no snapshot of this version");
+            throw damaged("this is no snapshot of this version");
         }
-        Offer offer = next(in).filter(Offer.class::isInstance)
-                .map(Offer.class::cast)
-                .orElseThrow(() -> new IllegalArgumentException("the snapshot has no beginning"));
-        verifier.verify(offer.path()).ifPresent(refused -> refuse(refused.reason()));
+        Reply proof = next(in).filter(Reply.class::isInstance)
+                .map(Reply.class::cast)
+                .filter(reply -> reply.offer().isPresent())
+                .orElseThrow(() -> damaged("the snapshot has no beginning"));
+        verifier.verify(proof, new BlockTime(System.currentTimeMillis())).ifPresent(rejection -> {
+            throw new IllegalArgumentException(rejection.reason() + "; " + advice(rejection.problem(), verifier));
+        });
+        return proof.offer().orElseThrow();
+    }
+
+    private static String advice(SnapshotVerifier.Problem problem, SnapshotVerifier verifier) {
+        return switch (problem) {
+            case INVALID -> GET_AGAIN;
+            case OLDER -> "using it would undo final blocks: export a snapshot from a node that has the trusted block";
+            case CONFLICTING -> "one of them is of a fork: see quorate forensics";
+            case UNLINKED ->
+                "it is of a fork, or lacks the proof: ask for a file from quorate snapshot export --trusted "
+                        + verifier.start().orElseThrow();
+            case EXPIRED ->
+                "confirm the snapshot's block with operators that you trust, and give it as --trusted HEIGHT:ID";
+        };
+    }
+
+    private static void readState(DataInputStream in, Restoration restoration, Offer offer) throws IOException {
         restoration.choose(offer.header());
         for (Optional<SnapshotContent> content = next(in); content.isPresent(); content = next(in)) {
             if (content.get() instanceof Part part) {
@@ -155,22 +194,23 @@ public final class SnapshotFile {
             }
         }
         if (!restoration.isComplete()) {
-            throw new IllegalArgumentException("entries of the state are missing");
+            throw damaged("entries of the state are missing");
         }
-        return offer;
     }
 
     private static Optional<SnapshotContent> next(DataInputStream in) throws IOException {
         try {
             int length = in.readInt();
-            if (length < 0 || length > 2 * SnapshotMessage.MAX_BYTES) {
-                throw new IllegalArgumentException("the file is damaged");
+            if (length < 0 || length > 2 * SnapshotMessage.MAX_BYTES + ChainReceipt.MAX_BYTES) {
+                throw new IllegalArgumentException("a length is invalid");
             }
             byte[] bytes = new byte[length];
             in.readFully(bytes);
             return length == 0 ? Optional.empty() : Optional.of(SnapshotContent.decode(bytes));
         } catch (EOFException e) {
-            throw new IllegalArgumentException("the file is cut off", e);
+            throw new IllegalArgumentException("the file is cut off; " + GET_AGAIN, e);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + "; " + GET_AGAIN, e);
         }
     }
 }

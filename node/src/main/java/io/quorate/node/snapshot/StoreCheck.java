@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.ledger.state.StateAudit;
+import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Request;
@@ -17,26 +18,29 @@ import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.receipt.ReceiptBuilder;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
 import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.sync.SnapshotProver;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.VoteKind;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.StateView;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Verifies everything in a node's store: the links between blocks, their transactions' signatures, results and
- * certificates, the way from genesis to the newest validator set, and each entry of the state against the root in the
+ * certificates, the way from genesis and from a trusted block to the newest certificate, and each entry of the state against the root in the
  * newest block. Used once.
  */
 public final class StoreCheck {
@@ -51,8 +55,12 @@ public final class StoreCheck {
     /** How far a check is. The steps of the state are entries, and their number is not known before. */
     public record Progress(String what, long done, Optional<Long> of) {}
 
-    /** What was found to be right. */
-    public record Report(Height from, Height to, long transactions, long certificates, long entries) {}
+    /**
+     * What was found to be right.
+     *
+     * @param proven the last block that is proven final. A crash may have lost the certificate of those above it
+     */
+    public record Report(Height from, Height to, Height proven, long transactions, long certificates, long entries) {}
 
     /** The first thing that is wrong. */
     public static final class WrongException extends Exception {
@@ -74,16 +82,22 @@ public final class StoreCheck {
     /**
      * Verifies a store that has blocks.
      *
+     * @param trusted a block that the caller has found in the store
      * @param progress told after each block and each part of the state
      * @throws WrongException at the first thing that is wrong
      * @throws io.quorate.protocol.port.StorageException if the store can't be read
      */
-    public static Report run(RocksBlockStore store, Genesis genesis, SignatureScheme votes, Consumer<Progress> progress)
+    public static Report run(
+            RocksBlockStore store,
+            Genesis genesis,
+            SignatureScheme votes,
+            Optional<Pin> trusted,
+            Consumer<Progress> progress)
             throws WrongException {
-        return new StoreCheck(store, genesis, votes, progress).run();
+        return new StoreCheck(store, genesis, votes, progress).run(trusted);
     }
 
-    private Report run() throws WrongException {
+    private Report run(Optional<Pin> trusted) throws WrongException {
         Head head = store.head().orElseThrow(() -> new WrongException("there is no block"));
         store.verifyChecksums();
         Height to = head.block().height();
@@ -107,8 +121,7 @@ public final class StoreCheck {
             progress.accept(new Progress(
                     "blocks", height.number() - from.number() + 1, Optional.of(to.number() - from.number() + 1)));
         }
-        checkWay(head);
-        return new Report(from, to, transactions, certificates, entries(head.block()));
+        return new Report(from, to, checkWay(from, to, trusted), transactions, certificates, entries(head.block()));
     }
 
     private Block block(Height height) throws WrongException {
@@ -168,7 +181,8 @@ public final class StoreCheck {
                         () -> new WrongException(block + " was finalized by an epoch whose validators are missing"));
         EpochSets sets = EpochSets.of(epoch.epoch(), epoch.set());
         require(
-                finalization.subject().block().equals(block.id())
+                finalization.kind() == VoteKind.FINALIZE
+                        && finalization.subject().block().equals(block.id())
                         && block.header().validators().equals(epoch.set().hash())
                         && verifier.certificate(finalization, sets) instanceof Verdict.Accepted<Certificate>,
                 block,
@@ -176,16 +190,37 @@ public final class StoreCheck {
         certificates++;
     }
 
-    /** The certified headers from genesis prove the newest validator set, also where older blocks were removed. */
-    private void checkWay(Head head) throws WrongException {
-        BlockHeader header = head.block().header();
-        if (store.finalization(header.height()).isEmpty()) {
-            return; // it became final through a later block, which was lost in a crash
+    /** Finds the last block that is trusted or certified, and verifies it. Its hash proves the blocks below it. */
+    private Height checkWay(Height from, Height to, Optional<Pin> trusted) throws WrongException {
+        for (long number = to.number(); number >= from.number(); number--) {
+            Block block = block(new Height(number));
+            if (number == 0 || trusted.filter(pin -> pin.is(block.header())).isPresent()) {
+                return block.height();
+            }
+            if (store.finalization(block.height()).isPresent()) {
+                checkWay(block, trusted);
+                return block.height();
+            }
         }
-        Optional<String> problem =
-                new ReceiptBuilder(store, genesis).path(header, head.epoch()).flatMap(this::problem);
-        if (problem.isPresent()) {
-            throw new WrongException("the validators of today do not follow from genesis: " + problem.get());
+        throw new WrongException("no block has a finalization");
+    }
+
+    private void checkWay(Block block, Optional<Pin> trusted) throws WrongException {
+        SnapshotProver prover = new SnapshotProver(store, genesis);
+        Optional<SnapshotContent.Reply> proof;
+        try {
+            proof = prover.offer(block).map(offer -> prover.prove(offer, trusted.map(Pin::height)));
+        } catch (IllegalStateException | NoSuchElementException e) {
+            throw new WrongException("the stored epochs do not lead to " + block + ": " + e.getMessage());
+        }
+        if (proof.isEmpty()) {
+            throw OperatorException.failure("the validators changed too often to verify " + block
+                    + ": confirm it with another node, and give it as --trusted HEIGHT:ID");
+        }
+        Optional<SnapshotVerifier.Rejection> rejection = new SnapshotVerifier(genesis, votes, Optional.empty(), trusted)
+                .verify(proof.get(), block.header().time());
+        if (rejection.isPresent()) {
+            throw new WrongException(rejection.get().reason());
         }
     }
 

@@ -11,6 +11,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.node.snapshot.SnapshotFile;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -280,13 +282,13 @@ class SnapshotSyncTest {
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
-            return SnapshotFile.write(store, genesis, file);
+            return SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
     }
 
     private static BlockHeader restore(Path file, Genesis genesis, Path basePath) throws IOException {
         try (BasePath base = BasePath.open(basePath)) {
-            return SnapshotFile.restore(file, genesis, SignatureSchemes.ed25519(), base);
+            return SnapshotFile.restore(file, new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
         }
     }
 

@@ -17,6 +17,7 @@ import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Genesis;
@@ -49,7 +50,7 @@ class StoreCheckTest {
     Path directory;
 
     private static StoreCheck.Report check(RocksBlockStore store, Genesis genesis) throws StoreCheck.WrongException {
-        return StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), progress -> {});
+        return StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
     }
 
     private NodeConfig stoppedNode() throws Exception {
@@ -100,7 +101,8 @@ class StoreCheckTest {
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
             List<StoreCheck.Progress> told = new ArrayList<>();
-            StoreCheck.Report report = StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), told::add);
+            StoreCheck.Report report =
+                    StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), Optional.empty(), told::add);
             assertThat(told)
                     .hasSizeGreaterThan(TRANSACTIONS)
                     .last()
@@ -126,10 +128,11 @@ class StoreCheckTest {
         Path file = directory.resolve("state.snapshot");
         try (BasePath base = BasePath.open(config.storage().basePath());
                 RocksBlockStore store = readOnly(base, genesis)) {
-            SnapshotFile.write(store, genesis, file);
+            SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
         try (BasePath base = BasePath.open(directory.resolve("restored"))) {
-            BlockHeader first = SnapshotFile.restore(file, genesis, SignatureSchemes.ed25519(), base);
+            BlockHeader first =
+                    SnapshotFile.restore(file, new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
             try (RocksBlockStore store = readOnly(base, genesis)) {
                 assertThat(check(store, genesis).from()).isEqualTo(first.height());
             }

@@ -4,6 +4,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Compares the certificates that several nodes hold, and finds the validators that signed contradicting ones. See
@@ -38,6 +42,7 @@ public final class Forensics {
 
     private final List<Witness> nodes;
     private final ValidatorSet first;
+    private final Optional<TrustedSet> trusted;
     private final Verifier verifier;
     private final Map<PublicKey, Finding> findings = new LinkedHashMap<>();
 
@@ -80,7 +85,36 @@ public final class Forensics {
         }
     }
 
-    private Forensics(List<Witness> nodes, ValidatorSet first, Verifier verifier) {
+    /** The validator set that a trusted block names, and an epoch in which it votes. */
+    public record TrustedSet(Epoch epoch, ValidatorSet set) {
+        /** Empty if no node has the block and that set. Both are checked by their hashes, so any node may supply them. */
+        public static Optional<TrustedSet> find(List<Witness> nodes, Pin pin) {
+            return nodes.stream()
+                    .flatMap(node -> node.header(pin.height()).stream())
+                    .filter(pin::is)
+                    .findFirst()
+                    .flatMap(header -> named(nodes, header));
+        }
+
+        private static Optional<TrustedSet> named(List<Witness> nodes, BlockHeader header) {
+            Epoch own = header.epoch();
+            Epoch epoch = header.nextValidators().equals(header.validators()) ? own : own.next();
+            return nodes.stream()
+                    .flatMap(node -> Stream.concat(node.epoch(own).stream(), node.epoch(own.next()).stream()))
+                    .map(Witness.Start::set)
+                    .filter(set -> set.hash().equals(header.nextValidators()))
+                    .findFirst()
+                    .map(set -> new TrustedSet(epoch, set));
+        }
+
+        /** Whether the set of an epoch is verified from this one. Earlier ones can only be verified from genesis. */
+        public boolean covers(Epoch other) {
+            return !other.isBefore(epoch);
+        }
+    }
+
+    private Forensics(List<Witness> nodes, ValidatorSet first, Optional<TrustedSet> trusted, Verifier verifier) {
+        this.trusted = trusted;
         this.nodes = List.copyOf(nodes);
         this.first = first;
         this.verifier = verifier;
@@ -92,7 +126,13 @@ public final class Forensics {
      * @param first the validator set of the first epoch, from genesis
      */
     public static Report examine(List<Witness> nodes, ValidatorSet first, Verifier verifier) {
-        Forensics forensics = new Forensics(nodes, first, verifier);
+        return examine(nodes, first, Optional.empty(), verifier);
+    }
+
+    /** The same, with the validator sets verified from a trusted one where it {@linkplain TrustedSet#covers covers} them. */
+    public static Report examine(
+            List<Witness> nodes, ValidatorSet first, Optional<TrustedSet> trusted, Verifier verifier) {
+        Forensics forensics = new Forensics(nodes, first, trusted, verifier);
         forensics.readRecorded();
         forensics.compareRounds();
         List<Fork> forks = new ArrayList<>();
@@ -158,8 +198,8 @@ public final class Forensics {
 
     private static Optional<Fork> differing(List<Witness> nodes, int first, int second, long height) {
         Height at = new Height(height);
-        Optional<BlockId> one = nodes.get(first).block(at);
-        Optional<BlockId> other = nodes.get(second).block(at);
+        Optional<BlockId> one = nodes.get(first).header(at).map(BlockHeader::id);
+        Optional<BlockId> other = nodes.get(second).header(at).map(BlockHeader::id);
         return one.isPresent() && other.isPresent() && !one.get().equals(other.get())
                 ? Optional.of(new Fork(at, first, one.get(), second, other.get()))
                 : Optional.empty();
@@ -167,14 +207,24 @@ public final class Forensics {
 
     // ---- rounds
 
+    private Function<Epoch, Optional<ValidatorSet>> sets(Witness node) {
+        ProvenSets early = new ProvenSets(node, Epoch.ZERO.next(), first, verifier);
+        if (trusted.isEmpty()) {
+            return early::of;
+        }
+        TrustedSet start = trusted.get();
+        ProvenSets late = new ProvenSets(node, start.epoch(), start.set(), verifier);
+        return epoch -> (start.covers(epoch) ? late : early).of(epoch);
+    }
+
     /** Reads a node's certificates page by page, in the order of their rounds. */
     private static final class Reader {
         private final Witness node;
-        private final ProvenSets sets;
+        private final Function<Epoch, Optional<ValidatorSet>> sets;
         private List<Certificate> page;
         private int next;
 
-        Reader(Witness node, ProvenSets sets) {
+        Reader(Witness node, Function<Epoch, Optional<ValidatorSet>> sets) {
             this.node = node;
             this.sets = sets;
             this.page = node.certificates(Round.GENESIS, PAGE);
@@ -204,26 +254,25 @@ public final class Forensics {
     /** The chain keeps the proof of a penalty longer than nodes keep certificates. */
     private void readRecorded() {
         for (Witness node : nodes) {
-            ProvenSets sets = new ProvenSets(node, first, verifier);
+            Function<Epoch, Optional<ValidatorSet>> sets = sets(node);
             node.recorded().stream()
                     .sorted(Comparator.comparing(Evidence::round))
-                    .forEach(evidence -> sets.of(evidence.round().epoch()).ifPresent(set -> find(evidence, set)));
+                    .forEach(evidence -> sets.apply(evidence.round().epoch()).ifPresent(set -> find(evidence, set)));
         }
     }
 
     private record Held(Certificate certificate, ValidatorSet set) {}
 
     private void compareRounds() {
-        List<Reader> readers = nodes.stream()
-                .map(node -> new Reader(node, new ProvenSets(node, first, verifier)))
-                .toList();
+        List<Reader> readers =
+                nodes.stream().map(node -> new Reader(node, sets(node))).toList();
         Optional<Round> round = least(readers);
         while (round.isPresent()) {
             List<Held> held = new ArrayList<>();
             for (Reader reader : readers) {
                 for (Certificate certificate : reader.take(round.get())) {
                     reader.sets
-                            .of(round.get().epoch())
+                            .apply(round.get().epoch())
                             .filter(set -> certificate.signers().setSize() == set.size())
                             .ifPresent(set -> held.add(new Held(certificate, set)));
                 }
@@ -251,6 +300,7 @@ public final class Forensics {
 
     private void find(Evidence evidence, ValidatorSet set) {
         List<Validator> news = evidence.accused().stream()
+                .filter(index -> index.number() < set.size())
                 .map(set::get)
                 .filter(accused -> !findings.containsKey(accused.key()))
                 .toList();

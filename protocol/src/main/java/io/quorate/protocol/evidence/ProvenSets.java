@@ -13,18 +13,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at genesis, so
+ * The validator sets of a node's chain. Each is proven by a finalization of the previous set, starting at a trusted one, so
  * that a forged set accuses nobody. Not thread-safe.
  */
 final class ProvenSets {
     private final Witness witness;
     private final Verifier verifier;
-    /** The sets from epoch 1 on. */
+    private final Epoch from;
+
+    /** The sets from that epoch on. */
     private final List<ValidatorSet> sets = new ArrayList<>();
 
     private boolean ended;
 
-    ProvenSets(Witness witness, ValidatorSet first, Verifier verifier) {
+    ProvenSets(Witness witness, Epoch from, ValidatorSet first, Verifier verifier) {
+        this.from = from;
         this.witness = witness;
         this.verifier = verifier;
         sets.add(first);
@@ -32,8 +35,9 @@ final class ProvenSets {
 
     /** The set of an epoch, if the node can prove it. */
     Optional<ValidatorSet> of(Epoch epoch) {
-        while (!ended && sets.size() < epoch.number()) {
-            Epoch last = new Epoch(sets.size());
+        long index = epoch.number() - from.number();
+        while (!ended && sets.size() <= index) {
+            Epoch last = from.plus(sets.size() - 1L);
             ValidatorSet voting = sets.get(sets.size() - 1);
             Optional<ValidatorSet> next = witness.epoch(last.next())
                     .filter(start -> start.proof()
@@ -43,9 +47,7 @@ final class ProvenSets {
             // Most epochs have the same set as the previous one: share the object.
             next.ifPresentOrElse(set -> sets.add(set.equals(voting) ? voting : set), () -> ended = true);
         }
-        return epoch.number() >= 1 && epoch.number() <= sets.size()
-                ? Optional.of(sets.get((int) epoch.number() - 1))
-                : Optional.empty();
+        return index >= 0 && index < sets.size() ? Optional.of(sets.get((int) index)) : Optional.empty();
     }
 
     private boolean proves(Witness.Proof proof, Epoch epoch, ValidatorSet voting, ValidatorSet next) {

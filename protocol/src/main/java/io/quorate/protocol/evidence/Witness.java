@@ -2,7 +2,6 @@ package io.quorate.protocol.evidence;
 
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -24,8 +23,8 @@ public interface Witness {
     /** See {@link BlockStore#oldest}. */
     Height oldest();
 
-    /** The node's final block at a height. */
-    Optional<BlockId> block(Height height);
+    /** The header of the node's final block at a height. */
+    Optional<BlockHeader> header(Height height);
 
     /** How an epoch begins, if it has begun. */
     Optional<Start> epoch(Epoch epoch);
@@ -75,8 +74,8 @@ public interface Witness {
             }
 
             @Override
-            public Optional<BlockId> block(Height height) {
-                return store.header(height).map(BlockHeader::id);
+            public Optional<BlockHeader> header(Height height) {
+                return store.header(height);
             }
 
             @Override

@@ -3,6 +3,7 @@ package io.quorate.protocol.receipt;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
 
 /**
@@ -23,8 +24,17 @@ public record Pin(Height height, BlockId id) {
         return new Pin(new Height(Long.parseLong(parts[0])), new BlockId(Hash.fromHex(parts[1])));
     }
 
+    public static Pin of(BlockHeader header) {
+        return new Pin(header.height(), header.id());
+    }
+
     public boolean is(BlockHeader header) {
         return header.height().equals(height) && header.id().equals(id);
+    }
+
+    /** Whether a receipt contains this block. That alone proves nothing: see {@link ReceiptVerifier}. */
+    public boolean isIn(ChainReceipt receipt) {
+        return ReceiptVerifier.headers(receipt).stream().anyMatch(this::is);
     }
 
     @Override

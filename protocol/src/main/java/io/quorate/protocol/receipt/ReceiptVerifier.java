@@ -241,8 +241,16 @@ public final class ReceiptVerifier {
         if (pin.isPresent()) {
             require(
                     Check.CHECKPOINT,
-                    headers(receipt).stream().anyMatch(pin.get()::is),
+                    pin.get().isIn(receipt),
                     "the pinned block " + pin.get() + " is not among those shown: ask for a receipt that begins there");
+            // The steps then begin before the pinned block. Readers take the certified block as their next pin.
+            BlockHeader certified = receipt.last().header();
+            require(
+                    Check.CHECKPOINT,
+                    receipt.descent().stream()
+                            .filter(pin.get()::is)
+                            .allMatch(pinned -> pinned.nextValidators().equals(certified.validators())),
+                    "block " + certified.height() + " is not signed by the validators that the pinned block names");
         }
     }
 
@@ -307,7 +315,7 @@ public final class ReceiptVerifier {
                 "block " + header.height() + " is not shown to have this result of a transaction there");
     }
 
-    private static List<BlockHeader> headers(ChainReceipt receipt) {
+    static List<BlockHeader> headers(ChainReceipt receipt) {
         List<BlockHeader> headers = new ArrayList<>();
         receipt.checkpoint().ifPresent(checkpoint -> headers.add(checkpoint.header()));
         Stream.concat(receipt.steps().stream().map(Step::header), receipt.descent().stream())

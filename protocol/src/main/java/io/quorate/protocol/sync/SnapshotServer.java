@@ -7,11 +7,9 @@ import io.quorate.protocol.codec.SnapshotContent.Part;
 import io.quorate.protocol.codec.SnapshotContent.Query;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.Request;
-import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
 import io.quorate.protocol.gossip.ServingQuota;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
@@ -56,6 +54,7 @@ public final class SnapshotServer implements AutoCloseable {
 
     private final BlockStore store;
     private final ReceiptBuilder proofs;
+    private final SnapshotProver prover;
     private final SnapshotLayout layout;
     private final int partBytes;
     private final Network network;
@@ -94,6 +93,7 @@ public final class SnapshotServer implements AutoCloseable {
             Predicate<PeerId> trusted,
             LongSupplier cpuNanos) {
         this.store = store;
+        this.prover = new SnapshotProver(store, config.genesis());
         this.proofs = new ReceiptBuilder(store, config.genesis());
         this.layout = layout;
         this.partBytes = config.partBytes();
@@ -213,21 +213,7 @@ public final class SnapshotServer implements AutoCloseable {
             List<Step> link = query.head().equals(Height.ZERO) ? List.of() : proofs.link(query.epoch(), target);
             return new Reply(oldest, head, offer, Optional.empty(), link);
         }
-        Optional<BlockHeader> pinned = store.header(query.trusted());
-        Optional<EpochStart> epoch = pinned.flatMap(this::epochAfter);
-        return new Reply(
-                oldest,
-                head,
-                offer,
-                epoch.map(start -> new TrustedHeader(pinned.orElseThrow(), start.set())),
-                epoch.map(start -> proofs.link(start.epoch(), target)).orElse(List.of()));
-    }
-
-    /** The epoch of a block's child. */
-    private Optional<EpochStart> epochAfter(BlockHeader header) {
-        return store.epoch(header.epoch().next())
-                .filter(start -> start.height().equals(header.height()))
-                .or(() -> store.epoch(header.epoch()));
+        return prover.prove(offer.get(), Optional.of(query.trusted()));
     }
 
     private SnapshotContent part(PeerId peer, Request request) {

@@ -29,16 +29,18 @@ import java.util.TreeMap;
  */
 record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set, Optional<Pin> pin) {
     static TrustAnchor of(SyncConfig config, Optional<Head> head) {
-        Genesis genesis = config.genesis();
+        return of(config.genesis(), head, config.trusted());
+    }
+
+    static TrustAnchor of(Genesis genesis, Optional<Head> head, Optional<Pin> trusted) {
         return head.map(last -> new TrustAnchor(
                         last.block().height(),
                         last.block().header().time(),
                         last.epoch().epoch(),
                         last.epoch().set(),
-                        config.trusted()
-                                .filter(pin -> pin.height().isAfter(last.block().height()))))
-                .orElseGet(() -> new TrustAnchor(
-                        Height.ZERO, genesis.time(), Epoch.ZERO.next(), genesis.validators(), config.trusted()));
+                        trusted.filter(pin -> pin.height().isAfter(last.block().height()))))
+                .orElseGet(() ->
+                        new TrustAnchor(Height.ZERO, genesis.time(), Epoch.ZERO.next(), genesis.validators(), trusted));
     }
 
     /** Whether a reply proves its offer from this anchor. The offer's path from genesis is verified already. */

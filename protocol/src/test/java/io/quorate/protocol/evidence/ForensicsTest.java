@@ -235,11 +235,11 @@ class ForensicsTest {
         }
 
         @Override
-        public Optional<BlockId> block(Height height) {
+        public Optional<BlockHeader> header(Height height) {
             return blocks.stream()
                     .filter(block -> block.height().equals(height))
                     .filter(block -> !oldest.isAfter(height) || height.number() % 10 == 0)
-                    .map(Block::id)
+                    .map(Block::header)
                     .findFirst();
         }
 

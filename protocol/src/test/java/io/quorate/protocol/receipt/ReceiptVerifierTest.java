@@ -324,6 +324,22 @@ class ReceiptVerifierTest {
                 Hash.ZERO);
     }
 
+    @Test
+    void formerValidatorsCannotCertifyAChildOfThePinnedBlock() {
+        BlockHeader pinned = CHAIN.header(CHAIN.top() - 1);
+        ValidatorSet founders = EpochChain.set(0, 1, 2, 3);
+        BlockHeader child = madeUp(CHAIN.header(CHAIN.top()), new Epoch(1), founders);
+        ChainReceipt forged = EpochChain.sealed(new ChainReceipt(
+                Optional.empty(),
+                List.of(new Step(child, CHAIN.finalization(child, founders), founders)),
+                List.of(pinned),
+                CHAIN.claim(CHAIN.top() - 1, "colour"),
+                Hash.ZERO));
+
+        assertThat(proven(forged, NO_PIN).certified()).isEqualTo(child);
+        refused(VERIFIER.verify(forged, Optional.of(Pin.of(pinned))), Check.CHECKPOINT);
+    }
+
     private static final ChainReceipt HONEST = CHAIN.entry(4, "colour");
 
     @Test

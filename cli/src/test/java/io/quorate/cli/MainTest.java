@@ -59,7 +59,7 @@ class MainTest {
         receipt --key a --protobuf         | --protobuf: give --out FILE too, it is not for terminals
         verify no-such-file --chain dev    | there is no file no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a pinned block is HEIGHT:ID, a number and 64 hexadecimal digits
-        kv put a b --chain dev             | --chain and --passphrase-file go with --key FILE
+        kv put a b --chain dev             | --trusted, --chain and --passphrase-file go with --key FILE
         kv put a b --key none.json         | --key none.json: there is no such key file (they end in .json)
         devnet --validators 0              | --validators 0: give a number from 1 to 50
         """)

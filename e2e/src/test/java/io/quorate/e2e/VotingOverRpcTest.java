@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.CommandResult;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.Keystore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -106,6 +110,27 @@ class VotingOverRpcTest {
                 .containsPattern("vote +globex.cleo +\"approve\"")
                 .contains("proven: decision \"release-7\" is DECIDED");
         assertBallotsArePrivate();
+    }
+
+    /** verifying.md, The trusted block. */
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void clientsVerifyFromTheTrustedBlock(@TempDir Path keys) throws Exception {
+        Keystore.open(keys).store("own", DevelopmentKeys.FERDIE.account(), Optional.empty());
+        succeeds("register pinning");
+        succeeds("vote --instance pinning --decision pinned --value yes --total-instances 1");
+        JsonNode head = SharedNodes.dev().client().result("chain.head", Map.of());
+        String height = " --trusted " + head.path("height").asText() + ":";
+        String right = height + head.path("id").asText();
+        String forked = height + head.path("parentId").asText();
+        String gate = "gate pinned --expect yes --chain dev";
+        String put = "kv put pinned value --chain dev --key " + keys.resolve("own.json");
+
+        assertThat(succeeds(gate + right)).contains("(proven from the trusted block ");
+        assertThat(run(gate + forked).status()).isEqualTo(4);
+        assertThat(fails("receipt --decision pinned" + forked)).contains("lacks the trusted block");
+        assertThat(fails(put + forked)).contains("receipt of its state is refused");
+        succeeds(put + right);
     }
 
     private void assertBallotsArePrivate() throws IOException {

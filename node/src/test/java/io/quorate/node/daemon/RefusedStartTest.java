@@ -112,7 +112,7 @@ class RefusedStartTest {
         for (Path file : FileTrees.below(directory.resolve("outside/db"))) {
             if (String.valueOf(file.getFileName()).matches(names) && Files.size(file) > 0) {
                 byte[] bytes = Files.readAllBytes(file);
-                bytes[bytes.length / 3] ^= 1;
+                bytes[20] ^= 1; // in the first record, which was synced
                 Files.write(file, bytes);
             }
         }

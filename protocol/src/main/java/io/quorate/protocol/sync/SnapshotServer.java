@@ -1,5 +1,6 @@
 package io.quorate.protocol.sync;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.None;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -25,10 +26,9 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public final class SnapshotServer implements AutoCloseable {
     private final Network network;
     private final Predicate<PeerId> trusted;
     private final LongSupplier cpuNanos;
-    private final Set<PeerId> connected = new TreeSet<>();
+    private final Map<PeerId, Optional<PublicKey>> connected = new TreeMap<>();
     private final TreeMap<Height, Held> snapshots = new TreeMap<>();
     private final ServingQuota quota = new ServingQuota();
     private Height newest = Height.ZERO;
@@ -132,12 +132,12 @@ public final class SnapshotServer implements AutoCloseable {
     /** Takes one input: a change of connections, a snapshot message from {@link Ingress}, or a tick. Ignores replies. */
     public void step(Input input) {
         if (input instanceof Input.Connected peer) {
-            connected.add(peer.peer());
+            connected.put(peer.peer(), peer.validator());
         } else if (input instanceof Input.Disconnected peer) {
             connected.remove(peer.peer());
         } else if (input instanceof Input.Fired) {
             ticks++;
-            quota.refill(connected::contains);
+            quota.refill(connected::containsKey);
             expire();
         } else if (input instanceof Input.Received received
                 && received.content() instanceof Input.Content.Snapshot snapshot) {
@@ -179,17 +179,23 @@ public final class SnapshotServer implements AutoCloseable {
     /** A request over the quota is dropped, and the peer retries. */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
         boolean isTrusted = trusted.test(peer);
-        if (quota.take(peer, isTrusted, REQUEST_COST_BYTES)) {
+        // All nodes of a validator share one account, so that a new node key does not clear its debt.
+        PeerId account = connected
+                .getOrDefault(peer, Optional.empty())
+                .filter(key -> isTrusted)
+                .map(key -> new PeerId("validator " + key.address()))
+                .orElse(peer);
+        if (quota.take(account, isTrusted, REQUEST_COST_BYTES)) {
             long before = cpuNanos.getAsLong();
             byte[] bytes;
             try {
                 bytes = SnapshotContent.encode(reply.get());
             } catch (StorageException e) {
                 // The store reports the damage, and the peer turns to another server.
-                quota.charge(peer, isTrusted, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE);
+                quota.charge(account, isTrusted, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE);
                 return;
             }
-            quota.charge(peer, isTrusted, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE));
+            quota.charge(account, isTrusted, Math.max(bytes.length, (cpuNanos.getAsLong() - before) / NANOS_PER_BYTE));
             if (bytes.length <= SnapshotMessage.MAX_BYTES) {
                 network.send(peer, new SnapshotMessage(bytes));
             }

@@ -1,5 +1,7 @@
 package io.quorate.simulator.report;
 
+import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -57,6 +59,9 @@ public class Trace implements RunObserver {
             return "asks for its votes above " + request.query().above();
         } else if (message instanceof Message.HistoryResponse response) {
             return "tells of " + response.answer().votes().size() + " votes";
+        } else if (message instanceof Message.SnapshotMessage snapshot) {
+            return (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
+                    + snapshot.content().length + " bytes";
         }
         return "delivers " + ((Message.BlockResponse) message).block();
     }
@@ -89,6 +94,11 @@ public class Trace implements RunObserver {
     @Override
     public void finalized(long now, int machine, Round round, Block block) {
         write(now, "final", machine + " " + block);
+    }
+
+    @Override
+    public void syncing(long now, int machine, SyncStatus status) {
+        write(now, "sync", machine + " " + status);
     }
 
     @Override

@@ -106,6 +106,9 @@ public enum PlantedBug {
     TREE_NOT_RECOVERED(
             "a start reads the log of the state, and leaves the tree as it was at the checkpoint",
             advise("protocol.checkpoint.StateRecovery", "complete", PlantedAdvice.Skip.class)),
+    PRUNES_PAST_SNAPSHOTS(
+            "the blocks after a served snapshot are pruned",
+            replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
             leaveOut("ledger.Ledger", "refuse", "ledger.window.TransactionWindow", "knows")),

@@ -92,6 +92,7 @@ class PlantedBugsTest {
             PlantedBug.CHECKPOINT_AHEAD_OF_BLOCKS,
             PlantedBug.LOG_CUT_WITHOUT_CHECKPOINT,
             PlantedBug.TREE_NOT_RECOVERED,
+            PlantedBug.PRUNES_PAST_SNAPSHOTS,
             PlantedBug.SIGNS_WITHOUT_ASKING,
             PlantedBug.TOLD_VOTES_IGNORED,
             PlantedBug.TOLD_VOTES_NOT_WRITTEN);
@@ -136,6 +137,23 @@ class PlantedBugsTest {
                         List.of(),
                         new Chain(100, 60, 100_000),
                         new ClientLoad(false, 40),
+                        60));
+    }
+
+    /** Snapshots that are further apart than the kept blocks reach, as on a fast chain. */
+    @Test
+    void pruningPastASnapshotIsCaught() {
+        assertCaught(
+                PlantedBug.PRUNES_PAST_SNAPSHOTS,
+                Invariant.DURABILITY,
+                new Scenario(
+                        1,
+                        Collections.nCopies(4, 1L),
+                        List.of(),
+                        Conditions.healthy(Delays.LAN),
+                        List.of(new Fault.Pruning(0, 6, 20, List.of(), false), new Fault.SnapshotJoin(1_000, 3, 10)),
+                        new Chain(100, 50, 100_000),
+                        new ClientLoad(false, 5),
                         60));
     }
 

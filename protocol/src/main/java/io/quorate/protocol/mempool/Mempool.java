@@ -53,7 +53,7 @@ public final class Mempool {
     private final NavigableMap<Deadline, TransactionId> byExpiry = new TreeMap<>();
     private long bytes;
     private int accusations;
-    private long added;
+    private long sequence;
 
     /**
      * Creates an empty mempool.
@@ -69,13 +69,18 @@ public final class Mempool {
     private static final class Source {
         private final NavigableMap<Long, Entry> entries = new TreeMap<>();
         private long bytes;
+        /** The sequence number at which its oldest transaction last left the pool. */
+        private long servedAt;
 
         void put(Entry entry) {
             entries.put(entry.number(), entry);
             bytes += entry.transaction().size();
         }
 
-        boolean remove(Entry entry) {
+        boolean remove(Entry entry, long now) {
+            if (!entries.isEmpty() && entries.firstKey() == entry.number()) {
+                servedAt = now;
+            }
             boolean known = entries.remove(entry.number()) != null;
             bytes -= known ? entry.transaction().size() : 0;
             return known;
@@ -126,7 +131,7 @@ public final class Mempool {
         if (entries.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Entry entry = new Entry(verified, mark, accuses.test(transaction), from, added++);
+        Entry entry = new Entry(verified, mark, accuses.test(transaction), from, sequence++);
         Usage usage = bySender.getOrDefault(transaction.sender(), Usage.NONE).plus(entry);
         if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
             return new Admission.Refused(
@@ -235,8 +240,9 @@ public final class Mempool {
             return;
         }
         Transaction transaction = entry.transaction();
-        if (!source(entry.from()).remove(entry)) {
-            departed.remove(entry); // its peer has disconnected since
+        long now = sequence++;
+        if (!source(entry.from()).remove(entry, now)) {
+            departed.remove(entry, now); // its peer has disconnected since
         }
         // A transaction may arrive after its peer has left. Then nothing else would remove the source.
         entry.from()
@@ -250,13 +256,14 @@ public final class Mempool {
 
     /**
      * All transactions except those to skip, in the order in which blocks take them. The next one is always the oldest
-     * of the source with the fewest operations so far. The stream must not be used after the mempool has changed.
+     * of the source with the fewest operations so far; among equals, of the one that has waited longest for a turn.
+     * The stream must not be used after the mempool has changed.
      */
     public Stream<Verified<Transaction>> inTurn(Predicate<Transaction> skip) {
         PriorityQueue<Turn> turns = new PriorityQueue<>();
         Stream.concat(Stream.of(clients, departed), peers.values().stream())
                 .filter(source -> !source.entries.isEmpty())
-                .forEach(source -> turns.add(new Turn(source.entries.values().iterator())));
+                .forEach(source -> turns.add(new Turn(source)));
         return Stream.generate(() -> next(turns))
                 .takeWhile(Optional::isPresent)
                 .flatMap(Optional::stream)
@@ -276,14 +283,14 @@ public final class Mempool {
 
     /** The position in one source while a block is filled. */
     private static final class Turn implements Comparable<Turn> {
-        private static final int LONG_BYTES = 8 << 10;
-
+        private final long servedAt;
         private final Iterator<Entry> rest;
         private Optional<Entry> next;
         private long operations;
 
-        Turn(Iterator<Entry> rest) {
-            this.rest = rest;
+        Turn(Source source) {
+            this.servedAt = source.servedAt;
+            this.rest = source.entries.values().iterator();
             this.next = Optional.of(rest.next());
         }
 
@@ -298,19 +305,20 @@ public final class Mempool {
             return next.isPresent();
         }
 
-        /** Two long transactions may take all the work of a block. So the short ones of other sources go first. */
-        private long rank() {
-            return operations + (next.orElseThrow().transaction().size() > LONG_BYTES ? 1 : 0);
+        /**
+         * A few transactions may take all the work of a block. By age alone, a few sources with a backlog would begin
+         * every block, and no other would get a turn.
+         */
+        private long waitingSince() {
+            return Math.max(servedAt, next.orElseThrow().number());
         }
 
         @Override
         public int compareTo(Turn other) {
-            int byOperations = Long.compare(rank(), other.rank());
+            int byOperations = Long.compare(operations, other.operations);
             return byOperations != 0
                     ? byOperations
-                    : Long.compare(
-                            next.orElseThrow().number(),
-                            other.next.orElseThrow().number());
+                    : Long.compare(waitingSince(), other.waitingSince());
         }
     }
 

@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MempoolTest {
     /** No transaction in these tests carries evidence. */
@@ -446,14 +448,35 @@ class MempoolTest {
         return admission instanceof Admission.Known ? "known" : "added";
     }
 
-    @Test
-    void aShortTransactionGoesBeforeAnOlderLongOneOfAnotherSource() {
-        Mempool mempool = new Mempool(new MempoolConfig(10, 1 << 20, 10), MempoolTest::accuses);
-        Transaction lengthy = of(anna, 1, List.of(new byte[20_000]));
-        Transaction brief = of(bela, 2, List.of(new byte[20]));
-        mempool.add(Verified.vouchedFor(lengthy), Optional.of(new PeerId("12D3eve")), 0);
-        mempool.add(Verified.vouchedFor(brief), Optional.empty(), 0);
+    /** Four short transactions can take all the work of a block, so a block may end before each source had a turn. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 20_000})
+    void turnsContinueAcrossBlocks(int bytes) {
+        Mempool mempool = mempool(1_000, 1_000);
+        for (int i = 0; i < 400; i++) {
+            Transaction costly = of(anna, i, List.of(new byte[20]));
+            mempool.add(Verified.vouchedFor(costly), Optional.of(new PeerId("12D3eve" + i % 8)), 0);
+        }
+        Transaction honest = of(bela, 0, List.of(new byte[bytes]));
+        mempool.add(Verified.vouchedFor(honest), Optional.empty(), 0);
 
-        assertThat(mempool.inTurn(MempoolTest::skipNone)).map(Verified::value).containsExactly(brief, lengthy);
+        int blocks = 0;
+        while (mempool.contains(honest.id())) {
+            mempool.remove(all(mempool).stream().limit(4).map(Transaction::id).toList());
+            blocks++;
+        }
+
+        assertThat(blocks).isEqualTo(3);
+    }
+
+    @Test
+    void aLeaderCannotUseUpASourcesTurnWithALaterTransaction() {
+        Mempool mempool = mempool(10, 10);
+        List<Transaction> own = addAll(mempool, 2);
+        Transaction other = add(mempool, Optional.of(new PeerId("12D3eve")));
+
+        mempool.remove(List.of(own.get(1).id()));
+
+        assertThat(all(mempool)).containsExactly(own.get(0), other);
     }
 }

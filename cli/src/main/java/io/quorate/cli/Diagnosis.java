@@ -153,10 +153,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
             steps.add("ask " + names(health.path("notVoting")) + " the same question (--rpc), before one more fails");
         }
         for (JsonNode validator : health.path("flooding")) {
-            steps.add("tell the operator of " + name(validator)
-                    + " that its node is faulty or compromised, if the flood lasts");
+            // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
+            steps.add("if the flood lasts, tell the operator of " + name(validator)
+                    + ": its node is faulty, or forwards a flood from its clients or peers");
             for (JsonNode peer : validator.path("peers")) {
-                steps.add("if the others are a quorum without it, you can disconnect it: quorate peers ban "
+                steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
                         + peer.asText());
             }
         }

@@ -87,7 +87,9 @@ class DiagnosisTest {
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
                 .contains("flooding    bob sends 22500 signatures a second, far more than the chain needs");
-        assertThat(diagnosis().advice()).contains("operator of bob", "quorate peers ban 12D3bob");
+        assertThat(diagnosis().advice())
+                .contains(
+                        "operator of bob", "or forwards a flood", "only if it is faulty", "quorate peers ban 12D3bob");
     }
 
     @Test

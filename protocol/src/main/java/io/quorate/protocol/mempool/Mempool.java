@@ -316,9 +316,7 @@ public final class Mempool {
         @Override
         public int compareTo(Turn other) {
             int byOperations = Long.compare(operations, other.operations);
-            return byOperations != 0
-                    ? byOperations
-                    : Long.compare(waitingSince(), other.waitingSince());
+            return byOperations != 0 ? byOperations : Long.compare(waitingSince(), other.waitingSince());
         }
     }
 

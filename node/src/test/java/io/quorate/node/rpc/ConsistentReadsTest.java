@@ -156,6 +156,7 @@ class ConsistentReadsTest {
                             .isIn("", "-32003");
                 });
         assertThat(at(call("kv.get", "['k',0,'stale']"), "/result/asOf/stale")).isEqualTo("true");
+        assertThat(at(call("kv.get", "['none',0,'stale']"), "/error/message")).endsWith("(stale read, as of block 2)");
         assertThat(status(executed)).isEqualTo("EXECUTED");
     }
 

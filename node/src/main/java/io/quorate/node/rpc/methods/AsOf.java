@@ -1,6 +1,8 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.rpc.Doc;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 
@@ -12,4 +14,10 @@ record AsOf(
         @Doc("whether a node that follows a live chain would have a newer block by now")
         boolean stale) {
     static final String DOC = "the snapshot of the state that was read";
+
+    /** Names this snapshot in an error. That something is not found means little on a stale node, so the message says so. */
+    RpcError addTo(RpcError error) {
+        String message = error.message() + (stale ? " (stale read, as of block " + height + ")" : "");
+        return new RpcError(error.code(), message, error.data()).with("asOf", RpcJson.of(this));
+    }
 }

@@ -7,7 +7,6 @@ import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
-import io.quorate.node.rpc.RpcJson;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
@@ -177,7 +176,7 @@ final class StateReads {
                 try {
                     return new RpcAnswer.Result<>(query.of(state, asOf.get()));
                 } catch (RpcException e) {
-                    return new RpcAnswer.Failure<>(e.error().with("asOf", RpcJson.of(asOf.get())));
+                    return new RpcAnswer.Failure<>(asOf.get().addTo(e.error()));
                 }
             }
         }

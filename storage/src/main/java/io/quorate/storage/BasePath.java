@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BasePath implements AutoCloseable {
     /** Version of the directory layout that this code reads and writes. */
-    static final int FORMAT = 7;
+    static final int FORMAT = 8;
 
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate base path ";

@@ -36,7 +36,7 @@ public record Hello(
         String software,
         String name,
         Optional<ValidatorProof> validator) {
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     static final int MAX_TEXT = 64;
     public static final int MAX_BYTES =
             4 + Hash.SIZE + 8 + 2 + 2 * (1 + MAX_TEXT) + 4 + PublicKey.MAX_BYTES + Signature.MAX_BYTES;

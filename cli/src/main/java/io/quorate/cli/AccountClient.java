@@ -136,8 +136,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
             long height = answer.height().number();
             Receipt receipt = answer.receipt();
             if (verifier.isPresent()) {
-                Outcome.Proven proven = verifier.get()
-                        .prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
+                Outcome.Proven proven = execution(node, verifier.get(), transaction);
                 height = proven.under().height().number();
                 receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
             }
@@ -152,18 +151,39 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
     /** @throws OperatorException if no node reports the transaction's result; it says how to learn the status later */
     private Submission.Final finalized(QuorateClient node, Transaction transaction)
             throws RpcErrorException, InterruptedException {
-        String command = "quorate tx " + transaction.id() + " --expiry "
-                + Instant.ofEpochMilli(transaction.expiry().millis());
         try {
             Submission status = node.submit(transaction, WAIT);
             if (status instanceof Submission.Final answer) {
                 return answer;
             }
-            throw OperatorException.failure(TxCommand.describe(status) + "; see quorate diagnose, and " + command);
+            throw OperatorException.failure(TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction));
+        } catch (RpcErrorException e) {
+            if (e.mayHaveTakenEffect()) {
+                throw inDoubt("tx.submit: " + RpcClient.describe(e), transaction, e);
+            }
+            throw e;
         } catch (IOException e) {
-            throw OperatorException.failure(
-                    client.unreachable(e).getMessage() + "; before you repeat this, see " + command, e);
+            throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
         }
+    }
+
+    /** Proves the result of a transaction that the node has reported as final. */
+    private Outcome.Proven execution(QuorateClient node, ReceiptTrust trust, Transaction transaction) throws InterruptedException {
+        try {
+            return trust.prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
+        } catch (RpcErrorException e) {
+            throw inDoubt("the node reports the transaction as final, but gives no receipt (" + RpcClient.describe(e) + ")", transaction, e);
+        } catch (IOException e) {
+            throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
+        }
+    }
+
+    private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
+        return OperatorException.failure(problem + "; before you repeat this, see " + statusCommand(transaction), cause);
+    }
+
+    private static String statusCommand(Transaction transaction) {
+        return "quorate tx " + transaction.id() + " --expiry " + Instant.ofEpochMilli(transaction.expiry().millis());
     }
 
     /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */

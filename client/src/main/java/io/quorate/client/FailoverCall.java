@@ -42,7 +42,7 @@ final class FailoverCall {
 
     private final List<Exception> failures = new ArrayList<>();
     /** The failure after which a write may have taken effect. */
-    private Optional<IOException> ambiguous = Optional.empty();
+    private Optional<Exception> ambiguous = Optional.empty();
     /** The most informative incomplete status so far. */
     private Optional<Reply> best = Optional.empty();
 
@@ -83,7 +83,19 @@ final class FailoverCall {
         return MAPPER.createObjectNode();
     }
 
+    /** Only the answer that the caller gets raises the session's height: a node that is passed over may have lied. */
     JsonNode run() throws RpcErrorException, IOException, InterruptedException {
+        try {
+            JsonNode result = tryNodes();
+            observe(result);
+            return result;
+        } catch (RpcErrorException e) {
+            observe(e.details());
+            throw e;
+        }
+    }
+
+    private JsonNode tryNodes() throws RpcErrorException, IOException, InterruptedException {
         List<HttpEndpoint> nodes = session.inTurn();
         for (int i = 0; i < nodes.size(); i++) {
             Optional<JsonNode> result = attempt(nodes.get(i), i == nodes.size() - 1);
@@ -137,6 +149,9 @@ final class FailoverCall {
             if (!retry && ambiguous.isEmpty() && best.isEmpty()) {
                 throw e;
             }
+            if (sent && kind.isWrite() && e.mayHaveTakenEffect()) {
+                ambiguous = Optional.of(e);
+            }
             failures.add(e);
         } catch (IOException e) {
             boolean received = sent && !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
@@ -158,6 +173,9 @@ final class FailoverCall {
     }
 
     private Optional<JsonNode> accept(Reply reply) {
+        if (reply.status().equals("EXPIRED") && best.filter(known -> known.status().equals("EXECUTED")).isPresent()) {
+            return Optional.empty(); // one of them is wrong, and only EXPIRED invites a duplicate
+        }
         boolean incomplete =
                 method.startsWith("tx.") && reply.rank() >= 0 && !reply.result().has("receipt");
         boolean askedNoMore = !waits && reply.status().equals("PENDING") && best.isEmpty();
@@ -174,7 +192,6 @@ final class FailoverCall {
     /** A later node's refusal must not hide that an earlier one may have taken the write. */
     private JsonNode fail() throws RpcErrorException, IOException {
         Exception reported = ambiguous
-                .map(Exception.class::cast)
                 .or(() -> failures.stream()
                         .filter(RpcErrorException.class::isInstance)
                         .findFirst())
@@ -205,11 +222,9 @@ final class FailoverCall {
         JsonNode answer = parse(response.status(), response.body());
         JsonNode error = answer.path("error");
         if (error.isObject()) {
-            observe(error.path("data"));
             throw new RpcErrorException(
                     error.path("code").asInt(), error.path("message").asText("an unknown error"), error.path("data"));
         }
-        observe(answer.path("result"));
         return answer.path("result");
     }
 

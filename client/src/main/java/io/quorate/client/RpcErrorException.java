@@ -12,6 +12,7 @@ public final class RpcErrorException extends Exception {
     static final int NOT_FOUND = -32003;
     private static final int INTERNAL_ERROR = -32603;
     private static final int TRANSACTION_REFUSED = -32001;
+    private static final int NOT_FINAL_IN_TIME = -32002;
     private static final int OVERLOADED = -32005;
     private static final int NO_INSTANCE_KEY = -32006;
     private static final int STORAGE_FAILED = -32011;
@@ -37,6 +38,11 @@ public final class RpcErrorException extends Exception {
     /** A field of the error's data, such as {@code code} or {@code txId}, as text. */
     public Optional<String> data(String member) {
         return data.hasNonNull(member) ? Optional.of(data.get(member).asText()) : Optional.empty();
+    }
+
+    /** Whether a write with this error may have executed, or still may. Then ask for its status before signing it anew. */
+    public boolean mayHaveTakenEffect() {
+        return code == NOT_FINAL_IN_TIME || (isNodeSpecific() && !hadNoEffect());
     }
 
     JsonNode details() {

@@ -168,6 +168,40 @@ class FailoverTest {
                 .isInstanceOf(Submission.Pending.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"'code':-32603", "'code':-32005,'data':{'txId':'a'}"})
+    void aRefusalDoesNotHideAnErrorAfterWhichTheTransactionMayExecute(String error) throws Exception {
+        String open = node("'error':{'message':'open'," + error + "}").url();
+        String refusing = node("'error':{'code':-32001,'data':{'code':'SENDER_SHARE'}}").url();
+        for (QuorateClient client : List.of(QuorateClient.at(open, refusing), QuorateClient.at(node(FULL).url(), open))) {
+            assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO)).hasMessage("open");
+        }
+    }
+
+    /** One of the two nodes lies, or the expiry is wrong. Only after EXPIRED would the caller sign again. */
+    @Test
+    void expiredDoesNotOverruleExecuted() throws Exception {
+        assertThat(ask(status("EXECUTED"), status("EXPIRED"))).isInstanceOf(Submission.Pruned.class);
+    }
+
+    @Test
+    void aNodeThatRefusesCannotMakeTheNextOneWaitForAFalseHeight() throws Exception {
+        Scripted honest = node(VALUE);
+        Scripted lying = node("'error':{'code':-32012,'data':{'asOf':{'height':1000000}}}");
+
+        QuorateClient.at(lying.url(), honest.url()).get("k");
+
+        assertThat(honest.calls().get(0).path("minHeight").asLong()).isZero();
+    }
+
+    @Test
+    void aWriteThatLostItsResultIsSeenByLaterReads() throws Exception {
+        QuorateClient client = QuorateClient.at(node("'error':{'code':-32005,'data':{'txId':'a','height':4}}").url());
+
+        assertThatThrownBy(() -> call(client, "kv.put")).isInstanceOf(RpcErrorException.class);
+        assertThat(client.connection().height()).isEqualTo(new Height(4));
+    }
+
     @Test
     void theMostInformativeStatusIsReturned() throws Exception {
         assertThat(ask(status("UNKNOWN"), status("UNKNOWN"))).isInstanceOf(Submission.Unknown.class);

@@ -90,12 +90,19 @@ class BasePathTest {
             Files.writeString(directory.resolve("format"), text);
             assertThatThrownBy(() -> BasePath.open(directory))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("has format '"
-                            + text.substring(0, Math.min(64, text.length())).strip() + "'")
-                    .hasMessageContaining("but this program knows 'quorate base path 8'");
+                    .hasMessageContaining(text.startsWith("quorate") ? "has format 'quorate base path 1'" : "names no format")
+                    .hasMessageContaining("quorate base path 8");
         }
         Files.writeString(directory.resolve("format"), "quorate base path 8\n");
         BasePath.open(directory).close();
+    }
+
+    @Test
+    void aLinkInPlaceOfTheFormatFileDoesNotDiscloseItsTarget() throws IOException {
+        Files.createSymbolicLink(directory.resolve("format"), Files.writeString(directory.resolve("key"), "secret"));
+        assertThatThrownBy(() -> BasePath.openReadOnly(directory))
+                .isInstanceOf(StorageException.class)
+                .hasMessageNotContaining("secret");
     }
 
     @Test

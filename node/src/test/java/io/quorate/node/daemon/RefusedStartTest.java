@@ -86,7 +86,7 @@ class RefusedStartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "format, has format",
+        "format, names no format",
         "journal.id, does not name a journal",
         "journal/current, signing journal",
         "db/CURRENT, the database",

@@ -156,7 +156,8 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
             if (status instanceof Submission.Final answer) {
                 return answer;
             }
-            throw OperatorException.failure(TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction));
+            throw OperatorException.failure(
+                    TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction));
         } catch (RpcErrorException e) {
             if (e.mayHaveTakenEffect()) {
                 throw inDoubt("tx.submit: " + RpcClient.describe(e), transaction, e);
@@ -168,22 +169,28 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
     }
 
     /** Proves the result of a transaction that the node has reported as final. */
-    private Outcome.Proven execution(QuorateClient node, ReceiptTrust trust, Transaction transaction) throws InterruptedException {
+    private Outcome.Proven execution(QuorateClient node, ReceiptTrust trust, Transaction transaction)
+            throws InterruptedException {
         try {
             return trust.prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
         } catch (RpcErrorException e) {
-            throw inDoubt("the node reports the transaction as final, but gives no receipt (" + RpcClient.describe(e) + ")", transaction, e);
+            throw inDoubt(
+                    "the node reports the transaction as final, but gives no receipt (" + RpcClient.describe(e) + ")",
+                    transaction,
+                    e);
         } catch (IOException e) {
             throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
         }
     }
 
     private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
-        return OperatorException.failure(problem + "; before you repeat this, see " + statusCommand(transaction), cause);
+        return OperatorException.failure(
+                problem + "; before you repeat this, see " + statusCommand(transaction), cause);
     }
 
     private static String statusCommand(Transaction transaction) {
-        return "quorate tx " + transaction.id() + " --expiry " + Instant.ofEpochMilli(transaction.expiry().millis());
+        return "quorate tx " + transaction.id() + " --expiry "
+                + Instant.ofEpochMilli(transaction.expiry().millis());
     }
 
     /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */

@@ -173,7 +173,8 @@ final class FailoverCall {
     }
 
     private Optional<JsonNode> accept(Reply reply) {
-        if (reply.status().equals("EXPIRED") && best.filter(known -> known.status().equals("EXECUTED")).isPresent()) {
+        if (reply.status().equals("EXPIRED")
+                && best.filter(known -> known.status().equals("EXECUTED")).isPresent()) {
             return Optional.empty(); // one of them is wrong, and only EXPIRED invites a duplicate
         }
         boolean incomplete =

@@ -172,8 +172,10 @@ class FailoverTest {
     @ValueSource(strings = {"'code':-32603", "'code':-32005,'data':{'txId':'a'}"})
     void aRefusalDoesNotHideAnErrorAfterWhichTheTransactionMayExecute(String error) throws Exception {
         String open = node("'error':{'message':'open'," + error + "}").url();
-        String refusing = node("'error':{'code':-32001,'data':{'code':'SENDER_SHARE'}}").url();
-        for (QuorateClient client : List.of(QuorateClient.at(open, refusing), QuorateClient.at(node(FULL).url(), open))) {
+        String refusing =
+                node("'error':{'code':-32001,'data':{'code':'SENDER_SHARE'}}").url();
+        for (QuorateClient client : List.of(
+                QuorateClient.at(open, refusing), QuorateClient.at(node(FULL).url(), open))) {
             assertThatThrownBy(() -> client.submit(transaction, Duration.ZERO)).hasMessage("open");
         }
     }
@@ -196,7 +198,8 @@ class FailoverTest {
 
     @Test
     void aWriteThatLostItsResultIsSeenByLaterReads() throws Exception {
-        QuorateClient client = QuorateClient.at(node("'error':{'code':-32005,'data':{'txId':'a','height':4}}").url());
+        QuorateClient client = QuorateClient.at(
+                node("'error':{'code':-32005,'data':{'txId':'a','height':4}}").url());
 
         assertThatThrownBy(() -> call(client, "kv.put")).isInstanceOf(RpcErrorException.class);
         assertThat(client.connection().height()).isEqualTo(new Height(4));

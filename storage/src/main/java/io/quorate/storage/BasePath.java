@@ -199,7 +199,8 @@ public final class BasePath implements AutoCloseable {
             String found = readSmall(file).strip();
             if (!found.matches(FORMAT_PREFIX + "[0-9]+")) {
                 // The text is not shown: another party's file may be a link to a secret.
-                throw new StorageException(file + " names no format: restore that file (\"" + known + "\" in this version) or check the directory");
+                throw new StorageException(file + " names no format: restore that file (\"" + known
+                        + "\" in this version) or check the directory");
             }
             if (!found.equals(known)) {
                 throw new StorageException("base path " + root + " has format '" + found + "' but this program knows '"

@@ -90,7 +90,8 @@ class BasePathTest {
             Files.writeString(directory.resolve("format"), text);
             assertThatThrownBy(() -> BasePath.open(directory))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining(text.startsWith("quorate") ? "has format 'quorate base path 1'" : "names no format")
+                    .hasMessageContaining(
+                            text.startsWith("quorate") ? "has format 'quorate base path 1'" : "names no format")
                     .hasMessageContaining("quorate base path 8");
         }
         Files.writeString(directory.resolve("format"), "quorate base path 8\n");

@@ -103,6 +103,7 @@ class StallDetectorTest {
                 waiting,
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
+                syncTarget,
                 syncTarget);
     }
 

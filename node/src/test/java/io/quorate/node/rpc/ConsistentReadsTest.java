@@ -110,13 +110,20 @@ class ConsistentReadsTest {
     void aBoundedNumberOfReadsWaitsForMinHeightOrForTheHeightOfThePeers() {
         put("a");
         CompletableFuture<JsonNode> asked = call("kv.get", "{'key':'k','minHeight':2}");
-        node.startCatchUp(2);
+        node.hearOf(2);
         CompletableFuture<JsonNode> behind = call("kv.get", "['k']");
         assertThat(at(call("kv.get", "['k']"), "/error/code")).isEqualTo("-32005");
         put("b");
 
         assertThat(at(asked, "/result/value")).isEqualTo("b");
         assertThat(at(behind, "/result/value")).isEqualTo("b");
+    }
+
+    @Test
+    void aHeightThatOnlyOnePeerClaimsDelaysNoRead() {
+        put("a");
+        node.startCatchUp(65);
+        assertThat(call("kv.get", "['k']")).isCompleted();
     }
 
     @Test
@@ -194,6 +201,15 @@ class ConsistentReadsTest {
     private void pass(int minutes) {
         node.pass(Duration.ofMinutes(minutes));
         put("later");
+    }
+
+    @Test
+    void aTransactionInADamagedBlockIsNotPending() {
+        String bytes = HexFormat.of().formatHex(put("a").bytes());
+        node.damageBlocks();
+        node.behave(transaction -> new FakeNode.Fate.Silence()); // a node does not refuse what its index lists
+
+        assertThat(at(call("tx.submit", "['" + bytes + "']"), "/error/code")).isEqualTo("-32011");
     }
 
     @Test

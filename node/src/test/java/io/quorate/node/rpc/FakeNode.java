@@ -109,12 +109,14 @@ public final class FakeNode implements NodeService, BlockStore {
     private InstantSource clock = InstantSource.system();
     private long clockOffsetMillis;
     private long oldest;
+    private boolean damaged;
     private Optional<Height> synced = Optional.empty();
     private NodeSigning signing = NodeSigning.SIGNING;
     private Optional<String> unhealthy = Optional.empty();
     private final Map<PublicKey, Duration> silence = new TreeMap<>();
     private LeaderClocks.Offsets clocks = LeaderClocks.Offsets.NONE;
     private Optional<Long> syncTarget = Optional.empty();
+    private Optional<Long> credibleTarget = Optional.empty();
     private Behaviour behaviour = transaction -> new Fate.Silence();
     private Optional<ServedChain> served = Optional.empty();
 
@@ -163,6 +165,12 @@ public final class FakeNode implements NodeService, BlockStore {
 
     synchronized void becomeUnhealthy(String reason) {
         unhealthy = Optional.of(reason);
+    }
+
+    /** Enough validators report this height that one of them is honest. */
+    synchronized void hearOf(long height) {
+        credibleTarget = Optional.of(height);
+        syncTarget = credibleTarget;
     }
 
     synchronized void startCatchUp(long target) {
@@ -316,7 +324,8 @@ public final class FakeNode implements NodeService, BlockStore {
                         VoteKind.NOTARIZE, List.of(new ValidatorIndex(0)), new VotingPower(1), new VotingPower(2)),
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
-                syncTarget);
+                syncTarget,
+                credibleTarget);
     }
 
     private EpochStart epochStart() {
@@ -402,6 +411,9 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public synchronized Optional<FinalTransaction> find(TransactionId id) {
         return locate(id).map(location -> {
+            if (damaged) {
+                throw new StorageException("checksum mismatch");
+            }
             int height = (int) location.height().number();
             int index = location.index();
             return new FinalTransaction(
@@ -567,6 +579,11 @@ public final class FakeNode implements NodeService, BlockStore {
     @Override
     public synchronized Optional<Head> head() {
         return Optional.of(new Head(chain.get(chain.size() - 1), epochStart()));
+    }
+
+    /** From now on, the index finds transactions, but their blocks cannot be read. */
+    synchronized void damageBlocks() {
+        damaged = true;
     }
 
     /** Removes the blocks below a height, except genesis. */

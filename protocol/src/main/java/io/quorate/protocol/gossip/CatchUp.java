@@ -158,6 +158,11 @@ public final class CatchUp {
                 .filter(credible -> isBehind(head, credible));
     }
 
+    /** Like {@link #target}, but only a height that an honest validator has: one peer cannot make it up. */
+    public Optional<Height> credibleTarget(Height head, ValidatorSet set) {
+        return target(head, set).filter(height -> peers.credibleHeight(set).isPresent());
+    }
+
     private static Height lower(Height one, Height other) {
         return one.isBefore(other) ? one : other;
     }

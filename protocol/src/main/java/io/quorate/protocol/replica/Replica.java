@@ -771,6 +771,7 @@ public final class Replica implements Ingress.Knowledge {
                 state.waitingFor(),
                 keyGuard.state(),
                 consensus.viewTimer(),
-                catchUp.target(state.head().height(), set()).map(Height::number));
+                catchUp.target(state.head().height(), set()).map(Height::number),
+                catchUp.credibleTarget(state.head().height(), set()).map(Height::number));
     }
 }

@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param signing whether the replica signs votes, and if not, why
  * @param viewTimer the timeout of the current view
  * @param syncTarget the height that it is catching up to, if it is behind
+ * @param credibleTarget that height, if so many validators report it that one of them is honest
  */
 public record ReplicaSnapshot(
         Optional<ValidatorIndex> self,
@@ -52,7 +53,8 @@ public record ReplicaSnapshot(
         Waiting waitingFor,
         SigningState signing,
         Duration viewTimer,
-        Optional<Long> syncTarget) {
+        Optional<Long> syncTarget,
+        Optional<Long> credibleTarget) {
     public ReplicaSnapshot {
         views = List.copyOf(views);
         evidence = List.copyOf(evidence);

@@ -114,6 +114,7 @@ class CatchUpTest {
         assertThat(catchUp.take(block(1).id()::equals)).isPresent();
 
         assertThat(catchUp.target(new Height(1), SET)).contains(new Height(64));
+        assertThat(catchUp.credibleTarget(new Height(1), SET)).isEmpty();
         for (int i = 0; i < 10; i++) {
             tick(1);
         }
@@ -265,6 +266,7 @@ class CatchUpTest {
 
         claims(new PeerId("validator 2"), 30);
         assertThat(catchUp.target(new Height(10), SET)).contains(new Height(30));
+        assertThat(catchUp.credibleTarget(new Height(10), SET)).contains(new Height(30));
     }
 
     @Test

@@ -102,7 +102,7 @@ final class StateReads {
             // Whoever runs quorate inspect has asked for old data.
             this.allowsStale = options.allowsStale() || node.progress() == Progress.STOPPED;
             this.needsBarrier = options.isLinearizable();
-            long ofPeers = allowsStale ? 0 : node.consensus().syncTarget().orElse(0L);
+            long ofPeers = allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
             this.minHeight = new Height(Math.max(options.minHeight().number(), ofPeers));
             var unused = answer.whenComplete((done, failure) -> release());
         }

@@ -170,7 +170,10 @@ final class TransactionMethods {
         }
         gate.check(signed);
         // The block is read on this thread, whose time the caller is charged for.
-        Optional<FinalTransaction> found = BlockStore.ifReadable(() -> node.find(signed.id()));
+        // If it is damaged, the call fails: the transaction is not pending.
+        Optional<FinalTransaction> found = BlockStore.ifReadable(
+                        () -> node.blocks().locate(signed.id()))
+                .flatMap(location -> node.find(signed.id()));
         if (found.isPresent()) {
             return Report.of(signed.id(), found.get()).answer();
         }

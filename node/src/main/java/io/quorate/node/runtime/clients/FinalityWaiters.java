@@ -68,7 +68,10 @@ public final class FinalityWaiters implements Observer {
         var unused = future.whenComplete((done, failure) -> remove(id, ticket));
         // Search after adding the entry: onFinal() reports a later transaction, and this finds an earlier one.
         try {
-            find(id).ifPresent(future::complete);
+            // A damaged index must not fail the wait for a new transaction. A damaged block of this one does.
+            BlockStore.ifReadable(() -> store.locate(id))
+                    .flatMap(location -> find(id))
+                    .ifPresent(future::complete);
         } catch (RuntimeException e) {
             future.completeExceptionally(e); // removes the entry
             throw e;

@@ -8,6 +8,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Location;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -94,6 +95,23 @@ class FinalityWaitersTest {
         finalityWaiters.onFinal(BLOCK, RECEIPTS);
 
         assertThat(waiting).isCompletedWithValueMatching(found -> found.height().equals(new Height(1)));
+    }
+
+    @Test
+    void aDamagedIndexOfOldTransactionsDoesNotFailTheWaitForANewOne() {
+        BlockStore damaged = (BlockStore) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {BlockStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("locate")) {
+                        throw new StorageException("checksum mismatch");
+                    }
+                    return Optional.empty();
+                });
+        FinalityWaiters waiters = new FinalityWaiters(damaged, Runnable::run);
+        CompletableFuture<FinalTransaction> waiting = waiters.when(id);
+
+        waiters.onFinal(BLOCK, RECEIPTS);
+
+        assertThat(waiting).isCompleted();
     }
 
     @Test

@@ -12,6 +12,8 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -95,8 +97,12 @@ public final class LedgerSnapshots implements SnapshotLayout {
     }
 
     @Override
-    public boolean beginsEpoch(ReadableState state, BlockHeader header) {
-        return PastSets.isCurrent(state, header.epoch().next(), header.time());
+    public boolean beginsEpoch(ReadableState state, BlockHeader header, ValidatorSet certifiedBy) {
+        return PastSets.isCurrent(state, header.epoch().next(), header.time())
+                && (header.epoch().equals(Epoch.ZERO)
+                        || PastSets.find(state, header.time(), header.epoch())
+                                .filter(certifiedBy::hasSamePowers)
+                                .isPresent());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.snapshot.ScriptedSync.Server;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -13,6 +14,8 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.SyncStatus.Obstacle;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ValidatorSet;
@@ -191,5 +194,57 @@ class LeftBehindTest {
                 Optional.of(new Pin(new Height(7), node.sample.offer().block().id()));
 
         assertThat(node.run(1)).isInstanceOf(SyncStatus.Forked.class);
+    }
+
+    private Reply offering(Step... path) {
+        return ScriptedSync.offering(
+                new Offer(List.of(path), Block.of(path[path.length - 1].header(), List.of()), founders));
+    }
+
+    /** That block seeds the leader schedule, and a former quorum can sign another one that leads to the true snapshot. */
+    @Test
+    void theBlockThatBeganTheEpochMustBeOfTheValidatorsThatTheStateNames() {
+        node.sample = new SnapshotSample(node.sample.genesis(), true);
+        Step real = node.sample.finalizedBy(founders, new Epoch(1), new Height(900));
+        Step forged = node.sample.finalizedBy(founders(0, 3), new Epoch(1), new Height(900));
+        Step snapshot = node.sample.finalizedBy(founders, new Epoch(2), HEIGHT);
+        peers.forEach(peer -> peer.reply = offering(real, snapshot));
+        peers.get(0).reply = offering(forged, snapshot);
+
+        assertThat(node.run(15)).isEqualTo(RESTORED);
+        assertThat(node.staging.install(node.store)).isTrue();
+        assertThat(node.store.head().orElseThrow().epoch().block())
+                .isEqualTo(real.header().id());
+        assertThat(node.penalized).containsOnly(peers.get(0));
+    }
+
+    @Test
+    void theTimeOfAForkByFormerValidatorsDoesNotEndTheEvidenceWindow() {
+        node.isAt(7, Duration.ZERO, founders(2, 4));
+        peers.forEach(peer -> peer.reply = offering(node.sample.finalizedBy(founders, new Epoch(1), HEIGHT)));
+        peers.get(0).reply =
+                offering(node.sample.finalized(node.sample.header(HEIGHT, node.now.plus(Evidence.WINDOW)), 3));
+
+        assertThat(node.run(11)).isEqualTo(RESTORED);
+    }
+
+    /** On a halted chain, a validator that withholds its own vote is the only one with the next finalization. */
+    @Test
+    void validatorsThatAreNoFurtherDoNotConfirmThatABlockIsPruned() {
+        peers.forEach(peer ->
+                peer.reply = new Reply(Height.ZERO, new Height(7), Optional.empty(), Optional.empty(), List.of()));
+        peers.get(0).reply =
+                new Reply(HEIGHT, HEIGHT, Optional.of(node.sample.offer(new Height(8))), Optional.empty(), List.of());
+
+        assertThat(node.run(60)).isEqualTo(FOLLOWING);
+    }
+
+    /** The node would be left behind again after each restart, and ask the same bootnode. */
+    @Test
+    void aBootnodesSnapshotIsNotPreferredIfTheBlocksAfterItArePruned() {
+        peers.get(0).configured = true;
+        peers.get(0).reply = ScriptedSync.offering(node.sample.offer(new Height(9)));
+
+        assertThat(node.run(11)).isEqualTo(RESTORED);
     }
 }

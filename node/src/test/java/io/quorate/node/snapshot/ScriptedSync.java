@@ -48,7 +48,7 @@ import java.util.function.Function;
 final class ScriptedSync implements Network {
     static final int PART_BYTES = 512;
 
-    final SnapshotSample sample = new SnapshotSample(Chains.load("local4"));
+    SnapshotSample sample = new SnapshotSample(Chains.load("local4"));
     final MemoryBlockStore store = new MemoryBlockStore();
     final MemoryDisk disk = new MemoryDisk();
     final MemoryStaging staging = new MemoryStaging(disk);

@@ -37,6 +37,7 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -68,6 +69,11 @@ final class SnapshotSample {
     }
 
     SnapshotSample(Genesis genesis) {
+        this(genesis, false);
+    }
+
+    /** @param secondEpoch whether the state is of epoch 2; then the test makes its own offers */
+    SnapshotSample(Genesis genesis, boolean secondEpoch) {
         this.genesis = genesis;
         Ledger ledger = Ledger.of(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
@@ -84,7 +90,7 @@ final class SnapshotSample {
                         operations)
                 .signed(Signature.of(new byte[64]));
         BlockContext context = new BlockContext(
-                HEIGHT, new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), false);
+                HEIGHT, new Epoch(1), genesis.time(), genesis.validators(), new ValidatorIndex(0), secondEpoch);
         Execution execution =
                 (Execution) ledger.execute(key -> Optional.ofNullable(state.get(key)), context, List.of(transaction));
         store(execution.changes());
@@ -115,11 +121,19 @@ final class SnapshotSample {
     }
 
     BlockHeader header(Height height, BlockTime time, BlockId parent) {
-        Hash set = genesis.validators().hash();
+        return header(new Epoch(1), height, time, parent, genesis.validators());
+    }
+
+    /** A block that all validators of a set have finalized, and that names the founders as the next ones. */
+    Step finalizedBy(ValidatorSet set, Epoch epoch, Height height) {
+        return finalized(header(epoch, height, genesis.time(), first.block().id(), set), set, set.size());
+    }
+
+    private BlockHeader header(Epoch epoch, Height height, BlockTime time, BlockId parent, ValidatorSet set) {
         return new BlockHeader(
                 BlockHeader.VERSION,
                 genesis.chain(),
-                new Epoch(1),
+                epoch,
                 height,
                 parent,
                 new ValidatorIndex(0),
@@ -130,23 +144,24 @@ final class SnapshotSample {
                 MerkleTree.root(List.of()),
                 MerkleTree.root(List.of()),
                 stateRoot,
-                set,
-                set);
+                set.hash(),
+                genesis.validators().hash());
     }
 
     /** Finalizes a block by the first validators of the set. */
     Step finalized(BlockHeader header, int count) {
-        Subject subject = Subject.finalize(Round.of(1, 7), View.ZERO, header.id());
+        return finalized(header, genesis.validators(), count);
+    }
+
+    private Step finalized(BlockHeader header, ValidatorSet set, int count) {
+        Subject subject = Subject.finalize(Round.of(header.epoch().number(), 7), View.ZERO, header.id());
         BitSet signers = new BitSet();
         signers.set(0, count);
-        List<Signature> signatures = genesis.validators().validators().stream()
+        List<Signature> signatures = set.validators().stream()
                 .limit(count)
                 .map(validator -> sign(validator.key(), subject))
                 .toList();
-        return new Step(
-                header,
-                new Certificate(subject, Signers.of(genesis.validators().size(), signers), signatures),
-                genesis.validators());
+        return new Step(header, new Certificate(subject, Signers.of(set.size(), signers), signatures), set);
     }
 
     private Signature sign(PublicKey key, Subject subject) {

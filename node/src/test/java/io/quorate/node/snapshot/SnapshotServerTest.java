@@ -93,9 +93,10 @@ class SnapshotServerTest {
                 store,
                 new LedgerSnapshots(),
                 network,
-                PEER::equals,
+                peer -> peer.text().startsWith(PEER.text()),
                 () -> cpuNanos += cpuNanosAnAnswer);
         store.onCommit(commit -> policy.take().ifPresent(head -> server.add(head, store.sortedState())));
+        server.step(new Input.Connected(PEER, Optional.empty()));
         commit(0, true);
     }
 
@@ -281,5 +282,20 @@ class SnapshotServerTest {
             Reply reply = (Reply) answer(new Query(new Height(head), new Epoch(1), Height.ZERO, Height.ZERO, false));
             assertThat(reply.offer().isPresent()).isEqualTo(head == 8);
         }
+    }
+
+    /** A node reports connections at its next tick, so requests can come first. */
+    @Test
+    void newNodeKeysDoNotRenewTheQuotaOfAValidator() {
+        cpuNanosAnAnswer = TimeUnit.MILLISECONDS.toNanos(100);
+        for (int key = 0; key < 10; key++) {
+            PeerId peer = new PeerId(PEER.text() + key);
+            send(peer, QUERY);
+            server.step(new Input.Connected(
+                    peer, Optional.of(genesis.validators().validators().get(0).key())));
+            send(peer, QUERY);
+        }
+
+        assertThat(sent).as("its own quota, and that of all untrusted peers").hasSize(2);
     }
 }

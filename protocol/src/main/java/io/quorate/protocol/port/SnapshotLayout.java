@@ -2,6 +2,7 @@ package io.quorate.protocol.port;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 
 /**
@@ -21,8 +22,13 @@ public interface SnapshotLayout {
     /** Verifies entries against a state root, given the entries that were accepted before. */
     Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries);
 
-    /** Whether the current epoch of a complete state began with this certified block. */
-    boolean beginsEpoch(ReadableState state, BlockHeader header);
+    /**
+     * Whether the current epoch of a complete state began with this certified block.
+     *
+     * @param certifiedBy the set that certified it, which must be the one that the state records for the block's epoch: former
+     *     validators can forge a path from genesis to a true snapshot
+     */
+    boolean beginsEpoch(ReadableState state, BlockHeader header, ValidatorSet certifiedBy);
 
     /** Writes the entries that the root does not cover, each batch with {@code progress}. May be repeated. */
     void derive(StagingStore complete, byte[] progress);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,11 +48,7 @@ final class OfferRound {
     private int firstReplyTick;
 
     /** The blocks that a peer claims to have. */
-    private record Blocks(Height oldest, Height head) {
-        boolean contain(Height height) {
-            return !oldest.isAfter(height) && !height.isAfter(head);
-        }
-    }
+    private record Blocks(Height oldest, Height head) {}
 
     /**
      * A snapshot that is proven from genesis.
@@ -104,13 +101,16 @@ final class OfferRound {
     }
 
     private void add(PeerId from, Reply reply, Offer offer, BlockTime now) {
-        // One changed set bars all offers: a fork by former validators would show the set as unchanged.
-        expired |= anchor.hasExpired(offer, now);
         Candidate before = candidates.stream()
                 .filter(known -> known.offer().header().equals(offer.header()))
                 .findFirst()
                 .orElseGet(() -> new Candidate(offer, from, List.of(), false));
         candidates.removeIf(known -> known.offer().header().equals(offer.header()));
+        boolean anchored = before.anchored() || anchor.proves(reply, offer, verifier);
+        // One changed set bars all offers: a fork by former validators would show the set as unchanged.
+        // Such a fork can claim any time, so only a proven block corrects this node's clock.
+        expired |= anchor.hasExpired(
+                offer.set(), anchored ? BlockTime.max(now, offer.header().time()) : now);
         // The epoch's first block in an offer can be checked only against the whole state.
         boolean replaces = peers.isKnown(offer.set(), from) && !peers.isKnown(offer.set(), before.author());
         candidates.add(new Candidate(
@@ -118,7 +118,7 @@ final class OfferRound {
                 replaces ? from : before.author(),
                 Stream.concat(before.servers().stream().filter(peers::has), Stream.of(from))
                         .toList(),
-                before.anchored() || anchor.proves(reply, offer, verifier)));
+                anchored));
         if (candidates.size() > MAX_CANDIDATES) {
             candidates.sort(preference());
             candidates.remove(0);
@@ -156,10 +156,26 @@ final class OfferRound {
                                 + (isKnown(candidate, peer) ? 0 : UNTRUSTED_HANDICAP))
                         .min()
                         .orElse(Integer.MAX_VALUE))
+                .thenComparing(candidate -> !isOutdated(candidate))
                 .thenComparing(candidate -> candidate.height().equals(query.staged()))
                 .thenComparing(candidate -> servers(candidate).stream().anyMatch(peers::isConfigured))
                 .thenComparing(candidate -> includesHonest(setOf(candidate), servers(candidate)))
                 .thenComparing(Candidate::height);
+    }
+
+    /** Whether an honest validator has pruned the block after a snapshot, so that the node may be left behind again. */
+    private boolean isOutdated(Candidate candidate) {
+        return includesHonest(
+                setOf(candidate),
+                replied((peer, blocks) ->
+                        blocks.oldest().number() - 1 > candidate.height().number()));
+    }
+
+    private List<PeerId> replied(BiPredicate<PeerId, Blocks> condition) {
+        return replies.entrySet().stream()
+                .filter(reply -> peers.has(reply.getKey()) && condition.test(reply.getKey(), reply.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The peers to fetch from. Untrusted ones could serve just in time for ever, so they are used only if needed. */
@@ -198,11 +214,9 @@ final class OfferRound {
     boolean confirmsMissing(Height block, Candidate candidate, Predicate<PublicKey> own) {
         // network.md, Left behind
         ValidatorSet set = setOf(candidate);
-        List<PeerId> lacking = peers.all().stream()
-                .filter(peer -> Optional.ofNullable(replies.get(peer))
-                        .filter(blocks -> !blocks.contain(block))
-                        .isPresent())
-                .toList();
+        // Validators that are no further prove nothing: a Byzantine one may be withholding the block's finalization.
+        List<PeerId> lacking = replied((peer, blocks) -> blocks.oldest().isAfter(block)
+                || (block.isAfter(blocks.head()) && peers.indexIn(set, peer).isEmpty()));
         List<PeerId> known =
                 peers.all().stream().filter(peer -> peers.isKnown(set, peer)).toList();
         if (known.isEmpty()) {

@@ -125,9 +125,12 @@ public final class Restoration implements AutoCloseable {
         }
         Commit first = genesis.get();
         Optional<EpochStart> epoch = Stream.concat(
-                        Stream.of(first.block().header()), offer.path().stream().map(Step::header))
-                .filter(header -> header.nextValidators().equals(offer.set().hash())
-                        && layout.beginsEpoch(staging().state(), header))
+                        Stream.of(first.block().header())
+                                .filter(header -> layout.beginsEpoch(staging().state(), header, offer.set())),
+                        offer.path().stream()
+                                .filter(step -> layout.beginsEpoch(staging().state(), step.header(), step.set()))
+                                .map(Step::header))
+                .filter(header -> header.nextValidators().equals(offer.set().hash()))
                 .findFirst()
                 .map(header -> new EpochStart(
                         header.epoch().next(),

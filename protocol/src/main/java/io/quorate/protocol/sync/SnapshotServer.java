@@ -178,7 +178,8 @@ public final class SnapshotServer implements AutoCloseable {
 
     /** A request over the quota is dropped, and the peer retries. */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
-        boolean isTrusted = trusted.test(peer);
+        // A request can overtake the news of its connection, which names the validator to charge.
+        boolean isTrusted = connected.containsKey(peer) && trusted.test(peer);
         // All nodes of a validator share one account, so that a new node key does not clear its debt.
         PeerId account = connected
                 .getOrDefault(peer, Optional.empty())

@@ -76,7 +76,8 @@ public record SnapshotVerifier(Genesis genesis, SignatureScheme votes, Optional<
                     Problem.UNLINKED,
                     "no certificates lead from the trusted block " + start.height() + " to block " + height);
         }
-        return anchor().hasExpired(offer, now)
+        return anchor().hasExpired(
+                                offer.set(), BlockTime.max(now, offer.header().time()))
                 ? reject(
                         Problem.EXPIRED,
                         "the trusted block " + start.height()

@@ -1,6 +1,5 @@
 package io.quorate.protocol.sync;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.port.BlockStore.Head;
@@ -12,10 +11,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.VotingPower;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The block from which a snapshot must be proven: the node's last final block, or the operator's trusted block if that is
@@ -62,17 +58,10 @@ record TrustAnchor(Height height, BlockTime time, Epoch epoch, ValidatorSet set,
      * Whether validators that have left could have signed a fork without risk. A node without a block has only genesis to
      * trust, whether it fetches blocks or a snapshot.
      */
-    boolean hasExpired(Offer offer, BlockTime now) {
+    boolean hasExpired(ValidatorSet offered, BlockTime now) {
         return pin.isEmpty()
                 && height.isAfter(Height.ZERO)
-                && BlockTime.max(now, offer.header().time()).isAfter(time.plus(Evidence.WINDOW))
-                && !powers(set).equals(powers(offer.set()));
-    }
-
-    /** Without the leader weights, which have no part in a quorum. */
-    private static Map<PublicKey, VotingPower> powers(ValidatorSet set) {
-        Map<PublicKey, VotingPower> powers = new TreeMap<>();
-        set.validators().forEach(validator -> powers.put(validator.key(), validator.power()));
-        return powers;
+                && now.isAfter(time.plus(Evidence.WINDOW))
+                && !set.hasSamePowers(offered);
     }
 }

@@ -140,6 +140,15 @@ public final class ValidatorSet {
         return members;
     }
 
+    /** Whether both sets have the same keys with the same powers. Order and leader weights have no part in a quorum. */
+    public boolean hasSamePowers(ValidatorSet other) {
+        return size() == other.size()
+                && validators.stream()
+                        .allMatch(own -> other.indexOf(own.key())
+                                .filter(index -> other.get(index).power().equals(own.power()))
+                                .isPresent());
+    }
+
     /** The hash by which headers refer to this set. */
     public Hash hash() {
         return hash;

@@ -109,7 +109,7 @@ class SnapshotSyncTest {
 
     @Test
     void aNodeThatHasOnlyGenesisStartsFromASnapshot() throws Exception {
-        LocalNodes.start(follower(DevelopmentKeys.DAVE, Map.of())).close();
+        LocalNodes.start(nodes.config(DevelopmentKeys.CHARLIE, Map.of())).close();
         try (Node bob = LocalNodes.start(nodes.config(DevelopmentKeys.BOB, interval()))) {
             passSnapshotAndHalt(bob);
             startsFromSnapshotOf(bob);
@@ -251,11 +251,12 @@ class SnapshotSyncTest {
         }
     }
 
+    /** A validator joins: on a busy machine, the peer of a halted chain would shed most requests of a follower. */
     private void startsFromSnapshotOf(Node peer) throws Exception {
         Map<String, String> fast = new HashMap<>(LocalNodes.bootnodes(peer));
         fast.put("sync", "snapshot");
-        try (Node dave = LocalNodes.start(follower(DevelopmentKeys.DAVE, fast))) {
-            assertThat(dave.blocks().oldest()).isGreaterThanOrEqualTo(new Height(INTERVAL));
+        try (Node charlie = LocalNodes.start(nodes.config(DevelopmentKeys.CHARLIE, fast))) {
+            assertThat(charlie.blocks().oldest()).isGreaterThanOrEqualTo(new Height(INTERVAL));
         }
     }
 

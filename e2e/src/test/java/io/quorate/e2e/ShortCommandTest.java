@@ -15,11 +15,12 @@ class ShortCommandTest {
 
     @Test
     void keysAreShownWithoutNativeCodeOrTheLibrariesOfANode() throws Exception {
+        // Not on standard output, whose decorators the options for the class archive would reset.
         Programs.Ran ran =
-                Shell.in(directory).run("JDK_JAVA_OPTIONS=-Xlog:class+load::none quorate key inspect --alice");
+                Shell.in(directory).run("JDK_JAVA_OPTIONS=-Xlog:class+load:stderr:none quorate key inspect --alice");
 
         assertThat(ran.status()).isZero();
-        assertThat(ran.out().lines())
+        assertThat(ran.err().lines())
                 .anyMatch(line -> line.startsWith("io.quorate.cli.KeyCommand "))
                 .noneMatch(line -> line.matches("(com.amazon|io.netty|org.rocksdb|ch.qos|jdk.internal.net.http).*"));
     }

@@ -53,7 +53,10 @@ final class BrowserScript implements AutoCloseable {
                 "",
                 List.of(runner.toString(), "--test", directory.resolve(tests).toString()));
         assertThat(ran.status()).as(ran.toString()).isZero();
-        assertThat(ran.out()).contains("pass 4");
+        long declared = Files.readAllLines(SOURCES.resolve(tests)).stream()
+                .filter(line -> line.startsWith("test("))
+                .count();
+        assertThat(ran.out()).contains("pass " + declared + "\n");
     }
 
     /** Starts a script on a node's dashboard, with a new browser profile. */

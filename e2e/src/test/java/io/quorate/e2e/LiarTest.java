@@ -157,19 +157,19 @@ class LiarTest {
 
     /**
      * network.md, Defence: a moderate number of repeated messages is no fault. This validator repeats 20 messages a
-     * second to each peer. Some of them are blocks that nobody requested, for which it may be banned by then.
+     * second to each peer. Some of them are blocks that nobody requested, for which it may be banned at any time.
      */
     @Test
     void moderateRepetitionIsHarmlessAndNotBanned() throws Exception {
         repeatedOrExaggeratedMessagesAreHarmless("replay");
         for (Member member : honest) {
-            assertThat(metric(member, "peer_bans_total")).as(member.name()).isZero();
-        }
-        for (Member member : honest) {
             testNetwork.awaitEpoch(member, 4); // by then, its first messages are old
             assertThat(metric(member, "peer_bans_total{reason=\"replay\"}"))
                     .as(member.name())
                     .isZero();
+            assertThat(testNetwork.process(member).out().lines().filter(line -> line.contains("banned 12D3")))
+                    .allMatch(line ->
+                            line.contains(PeerIds.of(DAVE.node().publicKey()).text()));
         }
     }
 

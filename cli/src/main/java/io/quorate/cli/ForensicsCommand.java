@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.client.text.Durations;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.RecordedEvidence;
@@ -24,6 +25,7 @@ import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -89,6 +91,12 @@ final class ForensicsCommand implements Callable<Integer> {
                             + " none: no node is told another's.")
     private List<Path> tokenFiles = List.of();
 
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "Maximum time for reading each running node. Default: ${DEFAULT-VALUE}.")
+    private String timeout = "30m";
+
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
@@ -107,6 +115,7 @@ final class ForensicsCommand implements Callable<Integer> {
         if (!tokenFiles.isEmpty() && tokenFiles.size() != peers.size()) {
             throw OperatorException.usage("--rpc-token-file: give one for each --rpc, in their order");
         }
+        Duration limit = OperatorException.check("--timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
         Optional<Pin> pin = trusted.pin();
         Genesis genesis = Chains.load(chain);
         Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -120,7 +129,7 @@ final class ForensicsCommand implements Callable<Integer> {
             for (int i = 0; i < peers.size(); i++) {
                 Optional<String> token =
                         tokenFiles.isEmpty() ? Optional.empty() : Optional.of(TokenFile.read(tokenFiles.get(i)));
-                witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), token), genesis.chain()));
+                witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), token), genesis.chain(), limit));
                 names.add(peers.get(i));
             }
             Optional<Forensics.TrustedSet> start = pin.map(

@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -51,13 +52,17 @@ final class PeerWitness implements Witness {
 
     private Round newest = Round.GENESIS;
     private long certificateCount;
+    /** Counts only the time of this node's calls, so that a slow node cannot have another one blamed. */
+    private Duration remaining;
 
     /**
      * Connects to a node, and reads its head.
      *
+     * @param timeout for all calls to the node together
      * @throws OperatorException if the node does not answer, or is of another chain
      */
-    PeerWitness(RpcClient client, ChainId chain) {
+    PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
+        this.remaining = timeout;
         this.client = client.with(Consistency.STALE); // a forked chain has usually halted
         JsonNode summary =
                 ask("system.get_state", CliJson.object().put("limit", 0)).orElseGet(CliJson::object);
@@ -174,7 +179,7 @@ final class PeerWitness implements Witness {
         try {
             for (int left = ATTEMPTS; ; left--) {
                 try {
-                    return Optional.of(client.tryCall(method, parameters));
+                    return Optional.of(call(method, parameters));
                 } catch (RpcErrorException e) {
                     if (e.code() == ErrorCode.NOT_FOUND.number()) {
                         return Optional.empty();
@@ -189,10 +194,25 @@ final class PeerWitness implements Witness {
                     }
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
+                remaining = remaining.minusMillis(RETRY_DELAY_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw OperatorException.failure("interrupted", e);
+        }
+    }
+
+    private JsonNode call(String method, ObjectNode parameters)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (remaining.compareTo(Duration.ZERO) <= 0) {
+            throw OperatorException.failure("timeout while reading the node at " + client.shown()
+                    + ": raise --timeout, or leave that node out");
+        }
+        long start = System.nanoTime();
+        try {
+            return client.within(remaining).tryCall(method, parameters);
+        } finally {
+            remaining = remaining.minusNanos(System.nanoTime() - start);
         }
     }
 

@@ -340,6 +340,10 @@ class ForensicsCommandTest {
      * genesis.
      */
     private static CommandResult examine(Map<String, Supplier<String>> answers) throws IOException {
+        return examine(answers, "30m");
+    }
+
+    private static CommandResult examine(Map<String, Supplier<String>> answers, String timeout) throws IOException {
         HttpServer fakeNode = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         fakeNode.createContext("/", exchange -> {
             JsonNode call = new JsonMapper().readTree(exchange.getRequestBody());
@@ -360,7 +364,7 @@ class ForensicsCommandTest {
         fakeNode.start();
         try {
             String url = "http://127.0.0.1:" + fakeNode.getAddress().getPort();
-            return CommandResult.of("forensics", "--chain", "local", "--rpc", url);
+            return CommandResult.of("forensics", "--chain", "local", "--rpc", url, "--timeout", timeout);
         } finally {
             fakeNode.stop(0);
         }
@@ -386,6 +390,20 @@ class ForensicsCommandTest {
         assertThat(commandResult.status()).as(commandResult.toString()).isEqualTo(1);
         assertThat(commandResult.err())
                 .contains("answers what no honest node would")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aNodeThatAlwaysHasAnotherPageIsGivenUpAtTheTimeout() throws Exception {
+        AtomicInteger view = new AtomicInteger();
+        Supplier<String> nextPage = () -> certificatesJson(
+                certificate(Subject.nullify(Round.of(1, view.incrementAndGet())), DevelopmentKeys.ALICE));
+
+        CommandResult result = examine(Map.of("consensus.certificates", nextPage), "1s");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err())
+                .contains("timeout while reading the node at http://127.0.0.1:")
                 .hasLineCount(1);
     }
 

@@ -159,13 +159,13 @@ final class OfferRound {
                 .thenComparing(candidate -> !isOutdated(candidate))
                 .thenComparing(candidate -> candidate.height().equals(query.staged()))
                 .thenComparing(candidate -> servers(candidate).stream().anyMatch(peers::isConfigured))
-                .thenComparing(candidate -> includesHonest(setOf(candidate), servers(candidate)))
+                .thenComparing(candidate -> peers.includesHonest(setOf(candidate), servers(candidate)))
                 .thenComparing(Candidate::height);
     }
 
     /** Whether an honest validator has pruned the block after a snapshot, so that the node may be left behind again. */
     private boolean isOutdated(Candidate candidate) {
-        return includesHonest(
+        return peers.includesHonest(
                 setOf(candidate),
                 replied((peer, blocks) ->
                         blocks.oldest().number() - 1 > candidate.height().number()));
@@ -222,23 +222,13 @@ final class OfferRound {
         if (known.isEmpty()) {
             return 2 * lacking.size() > peers.all().size();
         }
-        Signers withSelf = signers(set, lacking);
+        Signers withSelf = peers.signers(set, lacking);
         boolean byValidators = withSelf.count() > 0;
         for (ValidatorIndex index : set.indexes()) {
             withSelf = own.test(set.get(index).key()) ? withSelf.with(index) : withSelf;
         }
-        return includesHonest(set, lacking) || (byValidators && set.isQuorum(withSelf)) || lacking.containsAll(known);
-    }
-
-    private boolean includesHonest(ValidatorSet set, List<PeerId> some) {
-        return set.powerOf(signers(set, some)).compareTo(set.total().toleratedByzantine()) > 0;
-    }
-
-    private Signers signers(ValidatorSet set, List<PeerId> some) {
-        Signers signers = Signers.none(set.size());
-        for (PeerId peer : some) {
-            signers = peers.indexIn(set, peer).map(signers::with).orElse(signers);
-        }
-        return signers;
+        return peers.includesHonest(set, lacking)
+                || (byValidators && set.isQuorum(withSelf))
+                || lacking.containsAll(known);
     }
 }

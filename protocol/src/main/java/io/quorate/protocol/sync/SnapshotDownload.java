@@ -28,6 +28,8 @@ final class SnapshotDownload {
     private static final int MAX_TIMEOUTS = 4;
     /** Separate scans fetch the same entries, so only the fastest few servers are asked at a time. */
     private static final int MAX_SEPARATE_REQUESTS = 3;
+    /** Separate scans compare latencies in whole seconds. */
+    private static final int LATENCY_STEP_TICKS = 4;
 
     private final SyncPeers peers;
     private final Restoration restoration;
@@ -44,6 +46,8 @@ final class SnapshotDownload {
         private long requestedAt;
         private long latencyTicks;
         private int timeouts;
+        /** Parts delivered for the current scan. */
+        private long parts;
 
         Server(PeerId id, StateScan scan) {
             this.id = id;
@@ -75,6 +79,11 @@ final class SnapshotDownload {
 
     boolean hasServers() {
         return !servers.isEmpty();
+    }
+
+    /** Whether one of the remaining servers is certainly honest, so that this download will end. */
+    boolean hasHonestServer() {
+        return peers.includesHonest(candidate.offer().set(), servers.keySet());
     }
 
     void onTick() {
@@ -109,6 +118,7 @@ final class SnapshotDownload {
 
     private void onPart(Server server, StateRange range, Part part) {
         server.timeouts = 0;
+        server.parts++;
         Optional<SnapshotLayout.Audit.Invalid> invalid = malformed(part, range)
                 .map(reason -> new SnapshotLayout.Audit.Invalid(reason, false))
                 .or(() -> restoration.add(part.entries()));
@@ -146,18 +156,30 @@ final class SnapshotDownload {
         separate = true;
         for (Server each : servers.values()) {
             each.scan = new StateScan(restoration, false);
+            each.parts = 0;
             each.requested = Optional.empty();
         }
     }
 
-    /** The fastest servers come first, so that a slow one does not get the last range. */
+    /**
+     * The fastest servers come first, so that a slow one does not get the last range. Among separate scans of similar
+     * latency the furthest goes on: if jitter decided, all would advance alike, and the state would be fetched
+     * once for each server.
+     */
+    private Comparator<Server> preference() {
+        return separate
+                ? Comparator.<Server>comparingLong(server -> server.latencyTicks / LATENCY_STEP_TICKS)
+                        .thenComparingLong(server -> -server.parts)
+                : Comparator.comparingLong(server -> server.latencyTicks);
+    }
+
     private void request() {
         if (restoration.isComplete()) {
             return;
         }
         List<Server> idle = servers.values().stream()
                 .filter(server -> server.requested.isEmpty())
-                .sorted(Comparator.comparingLong(server -> server.latencyTicks))
+                .sorted(preference())
                 .toList();
         int free = separate ? MAX_SEPARATE_REQUESTS - (servers.size() - idle.size()) : idle.size();
         for (Server server : idle.subList(0, Math.min(free, idle.size()))) {

@@ -33,6 +33,7 @@ public final class SnapshotSync implements AutoCloseable {
     /**
      * The time for the first download, before offers are compared again: 60 s. It doubles whenever it runs out. So the only
      * server of a snapshot cannot hold a node by answering just in time, and a state of any size is fetched in the end.
+     * A download with an honest server has no timeout, which would only discard its progress.
      */
     private static final long DOWNLOAD_TIMEOUT_TICKS = 240;
 
@@ -226,9 +227,8 @@ public final class SnapshotSync implements AutoCloseable {
                 peers.reject(candidate.author(), PeerFault.INVALID_CERTIFICATE, problem.get());
                 retry();
             }
-        } else if (running.ticks() >= downloadTimeoutTicks) {
+        } else if (running.ticks() >= downloadTimeoutTicks && !running.hasHonestServer()) {
             downloadTimeoutTicks *= 2;
-
             retry();
         } else if (!running.hasServers()) {
             retry();

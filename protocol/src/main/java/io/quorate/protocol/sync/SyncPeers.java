@@ -6,8 +6,10 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +60,20 @@ final class SyncPeers {
     /** Whether the peer is configured or a validator. Anybody can create any number of other peers. */
     boolean isKnown(ValidatorSet set, PeerId peer) {
         return isConfigured(peer) || indexIn(set, peer).isPresent();
+    }
+
+    /** Whether these peers have more of the set's power than may be Byzantine. */
+    boolean includesHonest(ValidatorSet set, Collection<PeerId> some) {
+        return set.powerOf(signers(set, some)).compareTo(set.total().toleratedByzantine()) > 0;
+    }
+
+    /** The validators among these peers. */
+    Signers signers(ValidatorSet set, Collection<PeerId> some) {
+        Signers signers = Signers.none(set.size());
+        for (PeerId peer : some) {
+            signers = indexIn(set, peer).map(signers::with).orElse(signers);
+        }
+        return signers;
     }
 
     /** A download from these peers begins. If another one is needed, they have not delivered, perhaps without fault. */

@@ -66,9 +66,9 @@ final class SimulateCommand implements Callable<Integer> {
             split = ",",
             description = "What the faulty do, in turn; KIND+KIND does both. Default: equivocate. Kinds: silent,"
                     + " equivocate, equivocate-to-one, double-notarize, double-finalize, nullify-and-finalize,"
-                    + " invalid-block, wrong-root, stale-parent, withhold, forge-certificates, replay, future-spam, signature-flood, frame, half,"
+                    + " invalid-block, wrong-root, stale-parent, withhold, forge-certificates, replay, future-spam, frame, half,"
                     + " twins, mangle, dawdle, nullify, brag, chameleon, over-limit, bad-transaction, forge-evidence,"
-                    + " split-finalize, split-notarize.")
+                    + " signature-flood, split-finalize, split-notarize.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(

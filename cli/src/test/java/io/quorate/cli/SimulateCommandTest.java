@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class SimulateCommandTest {
 
     /** With five of seven validators running as twins, some seeds produce contradicting certificates. */
     @Test
+    @Tag("full")
     void aSafetyViolationIsPrintedWithTheGuiltyNodes() {
         CommandResult commandResult = IntStream.rangeClosed(1, 100)
                 .mapToObj(seed -> run(
@@ -297,6 +299,7 @@ class SimulateCommandTest {
     }
 
     @Test
+    @Tag("full")
     void moreThanAHundredNodesRunForFewerBlocks() {
         CommandResult commandResult = run("simulate", "--nodes", "101", "--rounds", "1");
         assertThat(commandResult.status()).isZero();

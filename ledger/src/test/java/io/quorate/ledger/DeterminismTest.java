@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class DeterminismTest {
                 "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2",
                 "-Duser.language=tr -Duser.country=TR -Dfile.encoding=ISO-8859-1 -Duser.timezone=Asia/Kathmandu"
             })
+    @Tag("full")
     void jvmSettingsDoNotChangeTheRoots(String flags) throws IOException, InterruptedException {
         // Signatures are slow in interpreted mode, so only one seed is used.
         List<Long> seeds = flags.equals("-Xint") ? SEEDS.subList(0, 1) : SEEDS;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed gives the same run on every Java runtime. It depends neither on hash order nor on compiler arithmetic. */
@@ -24,6 +25,7 @@ class FingerprintTest {
     private static final List<String> EXPECTED = Fingerprints.of(SEEDS);
 
     @Test
+    @Tag("full")
     void anotherConfigurationOfThisJavaGivesTheSameRuns() throws IOException, InterruptedException {
         assertThat(fingerprintsOn(
                         Path.of(System.getProperty("java.home")),
@@ -36,6 +38,7 @@ class FingerprintTest {
     }
 
     @Test
+    @Tag("full")
     void anotherJavaVersionGivesTheSameRuns() throws IOException, InterruptedException {
         Optional<Path> other = otherJava();
         assumeTrue(

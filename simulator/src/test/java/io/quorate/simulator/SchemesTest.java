@@ -65,6 +65,7 @@ class SchemesTest {
     /** Nothing may depend on the fresh randomness of real signatures, which simulated runs do without. */
     @ParameterizedTest
     @MethodSource("schemes")
+    @Tag("full")
     void anEquivocatorIsPunishedAndTheRunCanBeRepeated(String scheme) {
         RunResult result = run(scheme, CharacterKind.EQUIVOCATE);
         assertThat(result.violation()).isEmpty();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class ProcessKillTest {
     Path directory;
 
     @Test
+    @Tag("full")
     void durableVotesSurviveAKill() throws IOException {
         Random random = new Random(SEED);
         for (int round = 0; round < ROUNDS; round++) {
@@ -46,6 +48,7 @@ class ProcessKillTest {
     }
 
     @Test
+    @Tag("full")
     void durableBlocksSurviveAKill() throws IOException {
         Random random = new Random(SEED);
         for (int round = 0; round < ROUNDS; round++) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class ResponseLimitTest {
 
     /** A hundred different values give votes, commitments and a tally of maximum length. */
     @Test
+    @Tag("full")
     void theLongestDecisionFitsIntoAWebSocketResponse() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger();
                 TestSocket socket = new TestSocket(rpc.server.address())) {

@@ -46,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class StateRecoveryTest {
     private int maxValueBytes = 200;
 
     @Test
+    @Tag("full")
     void aStoreThatLostPowerAHundredTimesHasTheRootsOfOneThatNeverDid() throws IOException {
         Random random = new Random(1);
         int losses = 0;
@@ -131,6 +133,7 @@ class StateRecoveryTest {
      * database writes its log of commits, the table, the table under its final name, its list of tables, and the cut.
      */
     @Test
+    @Tag("full")
     void aStoreRecoversFromAKillAtEachWriteOfACheckpoint() throws IOException {
         Map<String, byte[]> before;
         Map<String, byte[]> files;

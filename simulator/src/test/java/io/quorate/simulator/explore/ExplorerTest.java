@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.simulator.explore.Explorer.Explored;
 import io.quorate.simulator.planted.PlantedBug;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void noOrderOfEventsBreaksAnInvariant(Instance instance) {
         if (!ONLY.isEmpty() && !List.of(ONLY.split(",")).contains(instance.name())) {
             return;
@@ -148,6 +150,7 @@ class ExplorerTest {
         "TOLD_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
         "FINAL_ONLY_AFTER_ALL_IS_BACK, A_RESTART_IN_THE_NEXT_EPOCH"
     })
+    @Tag("full")
     void aPlantedBugIsFound(PlantedBug bug, Instance instance) {
         PlantedBug.Planted planted = bug.plant();
         try {

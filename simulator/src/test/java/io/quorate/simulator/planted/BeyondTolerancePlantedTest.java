@@ -9,6 +9,7 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunResult;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ class BeyondTolerancePlantedTest {
     }
 
     @Test
+    @Tag("full")
     void anHonestValidatorPunishedOnChainIsReported() {
         with(PlantedBug.ANOTHER_PUNISHED.plant(), () -> {
             RunResult runResult = Simulation.run(TooManyLiars.scenario(5, 2, "equivocate", 20, 1));

@@ -201,6 +201,7 @@ class PlantedBugsTest {
     /** The nodes write a checkpoint at each block, and lose power at many different calls. */
     @ParameterizedTest
     @CsvSource({"CHECKPOINT_AHEAD_OF_BLOCKS", "LOG_CUT_WITHOUT_CHECKPOINT", "TREE_NOT_RECOVERED"})
+    @Tag("full")
     void aStateThatDoesNotComeBackIsCaught(PlantedBug bug) {
         List<Fault> faults = new ArrayList<>(List.of(new Fault.Checkpoints(0, 1)));
         for (int crash = 0; crash < 60; crash++) {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -95,6 +96,7 @@ class LookUpTest {
     }
 
     @Test
+    @Tag("full")
     void everyValidatorIsFoundWithinSecondsThoughAFifthOfAllNodesLie() {
         List<Node> nodes = IntStream.range(0, NODES).mapToObj(Node::new).toList();
         Set<PublicKey> validators =

@@ -68,6 +68,7 @@ class MulticastDnsTest {
     }
 
     @Test
+    @Tag("full")
     void aStrangerOnTheNetworkNeitherFillsTheBookNorKeepsOthersOut() throws IOException {
         ChainId chain = chain(3);
         Random random = new Random(5);

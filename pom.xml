@@ -8,7 +8,9 @@
   <modules>
     <module>crypto</module>
     <module>protocol</module>
+    <module>chain</module>
     <module>ledger</module>
+    <module>api</module>
     <module>client</module>
     <module>simulator</module>
     <module>storage</module>
@@ -110,7 +112,17 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
+        <artifactId>chain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
         <artifactId>ledger</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>api</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -269,6 +281,19 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
+          <configuration>
+            <protocVersion>${protobuf.version}</protocVersion>
+            <sourceDirectories>
+              <sourceDirectory>${project.basedir}/src/main/proto</sourceDirectory>
+            </sourceDirectories>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>generate</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <!-- These two are for scripts/dependencies; 2.23 is the newest for Maven 3.8. -->
         <plugin>
@@ -440,6 +465,11 @@
         <version>3.11</version>
         <configuration>
           <failOnUnsupportedJava>false</failOnUnsupportedJava>
+          <!-- Packages of these names hold generated code only. -->
+          <excludes>
+            <exclude>**/wire/**</exclude>
+            <exclude>**/proto/**</exclude>
+          </excludes>
           <bundledSignatures>
             <bundledSignature>jdk-unsafe</bundledSignature>
             <bundledSignature>jdk-deprecated</bundledSignature>

@@ -19,7 +19,15 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>chain</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>ledger</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -7,8 +7,12 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>ledger</artifactId>
-  <description>The application: decisions, instances, key-value; pure</description>
+  <description>The built-in modules, pure: decisions and the key-value store</description>
   <dependencies>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>chain</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>protocol</artifactId>
@@ -20,6 +24,10 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>

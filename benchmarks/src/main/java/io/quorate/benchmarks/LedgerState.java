@@ -20,9 +20,9 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -204,8 +204,8 @@ final class LedgerState {
 
     /** Guards against measuring transactions that fail early. */
     static void requireAllOk(Execution execution) {
-        for (Receipt receipt : execution.receipts()) {
-            if (!(receipt instanceof Receipt.Ok)) {
+        for (TransactionResult receipt : execution.receipts()) {
+            if (!(receipt instanceof TransactionResult.Ok)) {
                 throw new IllegalStateException("a transaction failed: " + receipt);
             }
         }

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.Space;
-import io.quorate.ledger.state.StateTree;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Transaction;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
@@ -16,12 +17,11 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -152,7 +152,7 @@ public final class WorkCalibration {
         for (int run = 0; run < RUNS; run++) {
             List<Transaction> block = pending(count, each, operation);
             long start = THREADS.getCurrentThreadCpuTime();
-            Receipt.root(state.execute(block).receipts());
+            TransactionResult.root(state.execute(block).receipts());
             nanos[run] = THREADS.getCurrentThreadCpuTime() - start;
         }
         Arrays.sort(nanos);

@@ -2,11 +2,11 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Space;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class WorkloadTest {
 
         assertThat(execution.receipts())
                 .hasSize(kind.operations())
-                .allSatisfy(receipt -> assertThat(receipt).isInstanceOf(Receipt.Ok.class));
+                .allSatisfy(receipt -> assertThat(receipt).isInstanceOf(TransactionResult.Ok.class));
         assertThat(state.execute(block).stateRoot()).as("it can be repeated").isEqualTo(execution.stateRoot());
     }
 

@@ -20,10 +20,10 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.methods.DecisionJson;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +95,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
     }
 
     /** A final, successful transaction. */
-    record Done(TransactionId id, long height, Receipt.Ok receipt) {
+    record Done(TransactionId id, long height, TransactionResult.Ok receipt) {
         /**
          * The result of the transaction's only operation.
          *
@@ -134,17 +134,17 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
             Transaction transaction = builder.sign(account);
             Submission.Final answer = finalized(node, transaction);
             long height = answer.height().number();
-            Receipt receipt = answer.receipt();
+            TransactionResult receipt = answer.receipt();
             if (verifier.isPresent()) {
                 Outcome.Proven proven = execution(node, verifier.get(), transaction);
                 height = proven.under().height().number();
-                receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
+                receipt = ((Receipt.Execution) proven.claim()).receipt();
             }
-            if (receipt instanceof Receipt.Failed failed) {
+            if (receipt instanceof TransactionResult.Failed failed) {
                 throw OperatorException.failure(failed.code() + ": " + Failure.messageOf(failed)
                         + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
-            return new Done(transaction.id(), height, (Receipt.Ok) receipt);
+            return new Done(transaction.id(), height, (TransactionResult.Ok) receipt);
         });
     }
 

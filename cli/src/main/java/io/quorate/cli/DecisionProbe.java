@@ -10,7 +10,7 @@ import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.methods.DecisionJson;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -110,7 +110,7 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
             throws RpcErrorException, IOException, InterruptedException {
         QuorateClient node = new QuorateClient(bounded.connection());
         About about = new About.Decision(topic);
-        ChainReceipt receipt;
+        Receipt receipt;
         try {
             receipt = verifier.isPresent() ? verifier.get().fetch(node, about) : node.receipt(about, Optional.empty());
         } catch (RpcErrorException e) {
@@ -123,7 +123,7 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
         if (verifier.isPresent()) {
             var unused = verifier.get().verify(receipt, "the decision " + Quoted.of(topic));
         }
-        if (receipt.claim() instanceof ChainReceipt.Entry entry && entry.value().isEmpty()) {
+        if (receipt.claim() instanceof Receipt.Entry entry && entry.value().isEmpty()) {
             // Another node made the receipt, because the first no longer answered.
             return new DecisionWait.Waiting(Optional.empty(), BEHIND);
         }

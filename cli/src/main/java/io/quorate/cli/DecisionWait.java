@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +24,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
     sealed interface Answer {}
 
     /** The decision, with its votes, and with a receipt if one was asked for. */
-    record Closed(JsonNode decision, Optional<ChainReceipt> receipt) implements Answer {}
+    record Closed(JsonNode decision, Optional<Receipt> receipt) implements Answer {}
 
     /** The decision is still open, or nobody has opened it, or no node can tell. */
     record Waiting(Optional<JsonNode> decision, String reason) implements Answer {}
@@ -54,7 +54,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
      * @param decision the last that a node told, if any did
      * @param reason why it was still waiting; empty if the decision is closed
      */
-    record Outcome(boolean closed, Optional<JsonNode> decision, Optional<ChainReceipt> receipt, String reason) {
+    record Outcome(boolean closed, Optional<JsonNode> decision, Optional<Receipt> receipt, String reason) {
         String status() {
             return decision.map(each -> CliJson.text(each, "status")).orElse("");
         }

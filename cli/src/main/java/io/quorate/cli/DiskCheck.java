@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;

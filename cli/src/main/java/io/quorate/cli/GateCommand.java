@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.Durations;
 import io.quorate.client.Quoted;
 import io.quorate.client.ReceiptJson;
-import io.quorate.client.text.Durations;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,7 +132,7 @@ final class GateCommand implements Callable<Integer> {
         terminal.err().println("quorate: " + message.replaceAll("\\p{C}", "?"));
     }
 
-    private void write(ChainReceipt receipt) {
+    private void write(Receipt receipt) {
         file.ifPresent(path -> {
             FileErrors.explain("cannot write " + path, () -> Files.write(path, ReceiptJson.write(receipt)));
             progress("wrote " + path + " as of block " + receipt.proven().height());

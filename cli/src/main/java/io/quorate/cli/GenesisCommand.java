@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.genesis.GenesisFormat;
-import io.quorate.client.text.Durations;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.text.Durations;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureScheme;

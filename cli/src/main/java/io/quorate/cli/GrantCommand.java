@@ -3,12 +3,12 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.staking.Grant;
+import io.quorate.chain.state.Bytes;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.GrantStake;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.Grant;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.protocol.types.VotingPower;

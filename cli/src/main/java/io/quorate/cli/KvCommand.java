@@ -3,10 +3,10 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.client.Quoted;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.api.text.Nearest;
 import io.quorate.client.RpcConnection;
-import io.quorate.client.text.Nearest;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.provider.CorrettoProvider;
 import io.quorate.node.config.OperatorException;

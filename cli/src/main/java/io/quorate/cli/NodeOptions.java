@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.client.text.Durations;
+import io.quorate.api.text.Durations;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import java.nio.file.Path;

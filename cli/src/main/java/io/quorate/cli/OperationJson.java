@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.decisions.BallotRule;
@@ -8,7 +9,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.text.Durations;
+import io.quorate.api.text.Durations;
 import io.quorate.node.config.OperatorException;
 import java.util.Locale;
 import picocli.CommandLine.Command;

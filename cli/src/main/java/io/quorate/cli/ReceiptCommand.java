@@ -8,7 +8,7 @@ import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -125,7 +125,7 @@ final class ReceiptCommand implements Callable<Integer> {
         }
         Optional<Pin> pin = trusted.pin();
         About about = subject.about();
-        ChainReceipt receipt = consistency
+        Receipt receipt = consistency
                 .forRead(node.client())
                 .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         if (pin.isPresent() && !pin.get().isIn(receipt)) {
@@ -140,7 +140,7 @@ final class ReceiptCommand implements Callable<Integer> {
         }
         Path file = out.get();
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
-        if (receipt.claim() instanceof ChainReceipt.Unexecuted unexecuted) {
+        if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             terminal.print("no transaction of this id was executed that expires at "
                     + Instant.ofEpochMilli(unexecuted.expiry().millis()));
         }

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.client.text.Nearest;
+import io.quorate.api.text.Nearest;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;

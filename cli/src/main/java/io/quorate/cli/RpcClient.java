@@ -2,11 +2,11 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.Durations;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
-import io.quorate.client.text.Durations;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.client.text.Nearest;
+import io.quorate.api.text.Nearest;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;

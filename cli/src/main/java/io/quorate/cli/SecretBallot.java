@@ -9,7 +9,7 @@ import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -65,8 +65,8 @@ record SecretBallot(String status, BlockTime commitDeadline, BlockTime revealDea
      * @throws OperatorException if the receipt is for another decision, shows that there is none, or needs a newer
      *     version
      */
-    static Decision decision(String topic, ChainReceipt.Claim claim) {
-        if (!(claim instanceof ChainReceipt.Entry entry
+    static Decision decision(String topic, Receipt.Claim claim) {
+        if (!(claim instanceof Receipt.Entry entry
                 && entry.kind().equals(LedgerEntries.DECISION)
                 && entry.name().equals(topic))) {
             throw OperatorException.failure("the node's receipt is not of the decision " + Quoted.of(topic));

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.state.TreePages;
+import io.quorate.chain.state.TreePages;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;

@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.Durations;
 import io.quorate.client.Submission;
-import io.quorate.client.text.Durations;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -100,8 +100,8 @@ final class TxCommand implements Callable<Integer> {
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
         if (found instanceof Submission.Final done) {
-            answer.put("height", done.height().number()).put("ok", done.receipt() instanceof Receipt.Ok);
-            if (done.receipt() instanceof Receipt.Failed failed) {
+            answer.put("height", done.height().number()).put("ok", done.receipt() instanceof TransactionResult.Ok);
+            if (done.receipt() instanceof TransactionResult.Failed failed) {
                 answer.put("code", failed.code());
             }
         }
@@ -114,7 +114,9 @@ final class TxCommand implements Callable<Integer> {
     static String describe(Submission submission) {
         if (submission instanceof Submission.Final done) {
             return "EXECUTED: "
-                    + (done.receipt() instanceof Receipt.Failed failed ? "failed with " + failed.code() : "succeeded")
+                    + (done.receipt() instanceof TransactionResult.Failed failed
+                            ? "failed with " + failed.code()
+                            : "succeeded")
                     + " in block " + done.height();
         }
         return Status.of(submission) + ": " + Status.of(submission).meaning;

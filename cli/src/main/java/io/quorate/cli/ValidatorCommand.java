@@ -4,11 +4,11 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.KeyProofs;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.node.config.OperatorException;
 import java.time.Duration;
 import java.time.Instant;

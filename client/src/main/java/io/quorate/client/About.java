@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
 
@@ -25,8 +25,8 @@ public sealed interface About {
     }
 
     /** Whether a receipt's claim is about this subject. */
-    default boolean fits(ChainReceipt.Claim claim) {
-        if (claim instanceof ChainReceipt.Entry entry) {
+    default boolean fits(Receipt.Claim claim) {
+        if (claim instanceof Receipt.Entry entry) {
             return this instanceof Decision decision
                     ? entry.kind().equals(LedgerEntries.DECISION)
                             && entry.name().equals(decision.topic())
@@ -37,10 +37,10 @@ public sealed interface About {
         if (!(this instanceof OfTransaction transaction)) {
             return false;
         }
-        if (claim instanceof ChainReceipt.Unexecuted unexecuted) {
+        if (claim instanceof Receipt.Unexecuted unexecuted) {
             return unexecuted.id().equals(transaction.id())
                     && transaction.expiry().filter(unexecuted.expiry()::equals).isPresent();
         }
-        return ((ChainReceipt.Execution) claim).receipt().transaction().equals(transaction.id());
+        return ((Receipt.Execution) claim).receipt().transaction().equals(transaction.id());
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.client;
 
+import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.window.Periods;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.receipt.EntryNames;
 import io.quorate.protocol.types.BlockTime;

@@ -5,8 +5,8 @@ import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
 import java.util.Optional;
 
 /**
@@ -49,7 +49,7 @@ public final class OfflineVerifier {
         if (bytes.length == 0 || bytes[0] != '{') {
             return verifier.verify(bytes, pin);
         }
-        ChainReceipt receipt;
+        Receipt receipt;
         try {
             receipt = ReceiptJson.read(bytes);
         } catch (IllegalArgumentException e) {
@@ -58,7 +58,7 @@ public final class OfflineVerifier {
         return verifier.verify(receipt, pin);
     }
 
-    public Outcome verify(ChainReceipt receipt, Optional<Pin> pin) {
+    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         return verifier.verify(receipt, pin);
     }
 }

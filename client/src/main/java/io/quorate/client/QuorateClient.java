@@ -2,15 +2,15 @@ package io.quorate.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
  *
  * OfflineVerifier verifier = new OfflineVerifier(genesis);
- * ChainReceipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
+ * Receipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
  * Outcome outcome = verifier.verify(receipt, Optional.empty());
  * }</pre>
  *
@@ -174,7 +174,7 @@ public record QuorateClient(RpcConnection connection) {
      *
      * @param from the height of the pinned block at which the proof begins; genesis if absent
      */
-    public ChainReceipt receipt(About about, Optional<Height> from)
+    public Receipt receipt(About about, Optional<Height> from)
             throws RpcErrorException, IOException, InterruptedException {
         ObjectNode parameters = RpcConnection.parameters();
         if (about instanceof About.Decision decision) {
@@ -186,7 +186,7 @@ public record QuorateClient(RpcConnection connection) {
             transaction.expiry().ifPresent(expiry -> parameters.put("expiryMillis", expiry.millis()));
         }
         from.ifPresent(height -> parameters.put("from", height.number()));
-        ChainReceipt receipt;
+        Receipt receipt;
         try {
             receipt = ReceiptJson.of(call("chain.receipt", parameters));
         } catch (IllegalArgumentException e) {
@@ -224,7 +224,7 @@ public record QuorateClient(RpcConnection connection) {
         }
     }
 
-    private static Receipt receipt(TransactionId id, JsonNode receipt) throws IOException {
+    private static TransactionResult receipt(TransactionId id, JsonNode receipt) throws IOException {
         JsonNode ok = receipt.path("ok");
         if (!ok.isBoolean()) {
             throw malformed("receipt");
@@ -232,7 +232,7 @@ public record QuorateClient(RpcConnection connection) {
         if (!ok.booleanValue()) {
             int operation = (int) Math.min(count(receipt, "operation"), Transaction.MAX_OPERATIONS);
             try {
-                return new Receipt.Failed(
+                return new TransactionResult.Failed(
                         id, operation, text(receipt, "code"), HexFormat.of().parseHex(text(receipt, "details")));
             } catch (IllegalArgumentException e) {
                 throw malformed("details");
@@ -246,7 +246,7 @@ public record QuorateClient(RpcConnection connection) {
                 throw malformed("results");
             }
         }
-        return new Receipt.Ok(id, results);
+        return new TransactionResult.Ok(id, results);
     }
 
     private static String text(JsonNode answer, String member) throws IOException {

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ public final class ReceiptJson {
     private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
                     .maxDocumentLength(MAX_BYTES)
                     .maxNestingDepth(16)
-                    .maxStringLength(2 * ChainReceipt.MAX_CONTENT_BYTES)
+                    .maxStringLength(2 * Receipt.MAX_CONTENT_BYTES)
                     .maxNameLength(64)
                     .maxNumberLength(20)
                     .maxTokenCount(MAX_TOKENS)
@@ -55,7 +55,7 @@ public final class ReceiptJson {
                 .withArrayIndenter(indent);
     }
 
-    public static byte[] write(ChainReceipt receipt) {
+    public static byte[] write(Receipt receipt) {
         try {
             return WRITER.writeValueAsString(tree(receipt)).concat("\n").getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
@@ -64,7 +64,7 @@ public final class ReceiptJson {
     }
 
     /** Converts a receipt to a JSON object that can be embedded in a larger one. */
-    public static ObjectNode tree(ChainReceipt receipt) {
+    public static ObjectNode tree(Receipt receipt) {
         return ReceiptTree.of(receipt);
     }
 
@@ -74,11 +74,11 @@ public final class ReceiptJson {
      * @throws IllegalArgumentException with a reason, if the bytes are not exactly the form that {@link #write}
      *     produces
      */
-    public static ChainReceipt read(byte[] bytes) {
+    public static Receipt read(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
         }
-        ChainReceipt receipt = of(parse(bytes));
+        Receipt receipt = of(parse(bytes));
         if (!Arrays.equals(write(receipt), bytes)) {
             throw new IllegalArgumentException("it is not written in the one form that receipts have");
         }
@@ -105,7 +105,7 @@ public final class ReceiptJson {
      *
      * @throws IllegalArgumentException with a reason, if the node is not a receipt
      */
-    public static ChainReceipt of(JsonNode node) {
+    public static Receipt of(JsonNode node) {
         return ReceiptTree.receipt(node);
     }
 }

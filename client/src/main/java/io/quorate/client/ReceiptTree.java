@@ -13,7 +13,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -21,6 +20,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -46,13 +46,13 @@ final class ReceiptTree {
 
     // ---- to JSON
 
-    static ObjectNode of(ChainReceipt receipt) {
+    static ObjectNode of(Receipt receipt) {
         ObjectNode out = object().put("format", FORMAT);
-        if (receipt.claim() instanceof ChainReceipt.Entry entry) {
+        if (receipt.claim() instanceof Receipt.Entry entry) {
             out.set("claim", entry(entry));
-        } else if (receipt.claim() instanceof ChainReceipt.Execution execution) {
+        } else if (receipt.claim() instanceof Receipt.Execution execution) {
             out.set("claim", execution(execution));
-        } else if (receipt.claim() instanceof ChainReceipt.Unexecuted unexecuted) {
+        } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             out.set("claim", unexecuted(unexecuted));
         }
         ArrayNode descent = out.putArray("descent");
@@ -63,7 +63,7 @@ final class ReceiptTree {
             node.set("validators", set(checkpoint.set()));
         });
         ArrayNode steps = out.putArray("steps");
-        for (ChainReceipt.Step step : receipt.steps()) {
+        for (Receipt.Step step : receipt.steps()) {
             ObjectNode node = steps.addObject();
             node.set("header", header(step.header()));
             node.set("finalization", certificate(step.certificate()));
@@ -72,7 +72,7 @@ final class ReceiptTree {
         return out.put("seal", receipt.seal().toHex());
     }
 
-    private static ObjectNode entry(ChainReceipt.Entry entry) {
+    private static ObjectNode entry(Receipt.Entry entry) {
         ObjectNode out = object().put("kind", entry.kind()).put("name", entry.name());
         out.put("present", entry.value().isPresent());
         entry.value().ifPresent(value -> out.put("value", hex(value)));
@@ -80,7 +80,7 @@ final class ReceiptTree {
         return out;
     }
 
-    private static ObjectNode unexecuted(ChainReceipt.Unexecuted unexecuted) {
+    private static ObjectNode unexecuted(Receipt.Unexecuted unexecuted) {
         ObjectNode out = object().put("kind", UNEXECUTED)
                 .put("id", unexecuted.id().toString())
                 .put("expiryMillis", unexecuted.expiry().millis());
@@ -98,13 +98,13 @@ final class ReceiptTree {
                         .put("valueHash", leaf.valueHash().toHex()));
     }
 
-    private static ObjectNode execution(ChainReceipt.Execution execution) {
+    private static ObjectNode execution(Receipt.Execution execution) {
         ObjectNode out = object().put("kind", TRANSACTION)
                 .put("id", execution.receipt().transaction().toString());
-        if (execution.receipt() instanceof Receipt.Ok ok) {
+        if (execution.receipt() instanceof TransactionResult.Ok ok) {
             ArrayNode results = out.put("ok", true).putArray("results");
             ok.results().forEach(result -> results.add(hex(result)));
-        } else if (execution.receipt() instanceof Receipt.Failed failed) {
+        } else if (execution.receipt() instanceof TransactionResult.Failed failed) {
             out.put("ok", false)
                     .put("operation", failed.operation())
                     .put("code", failed.code())
@@ -175,47 +175,46 @@ final class ReceiptTree {
 
     // ---- from JSON: all methods throw IllegalArgumentException for malformed input, and nothing else
 
-    static ChainReceipt receipt(JsonNode node) {
+    static Receipt receipt(JsonNode node) {
         if (!text(node, "format").equals(FORMAT)) {
             throw new IllegalArgumentException("it is no receipt of the format " + FORMAT);
         }
         JsonNode checkpoint = node.path("checkpoint");
-        return new ChainReceipt(
+        return new Receipt(
                 checkpoint.isObject()
-                        ? Optional.of(new ChainReceipt.Checkpoint(
+                        ? Optional.of(new Receipt.Checkpoint(
                                 readHeader(checkpoint.path("header")), readSet(checkpoint.path("validators"))))
                         : Optional.empty(),
-                list(node, "steps", ChainReceipt.MAX_STEPS, ReceiptTree::readStep),
-                list(node, "descent", ChainReceipt.MAX_DESCENT, ReceiptTree::readHeader),
+                list(node, "steps", Receipt.MAX_STEPS, ReceiptTree::readStep),
+                list(node, "descent", Receipt.MAX_DESCENT, ReceiptTree::readHeader),
                 readClaim(node.path("claim")),
                 hash(node, "seal"));
     }
 
-    private static ChainReceipt.Step readStep(JsonNode node) {
-        return new ChainReceipt.Step(
+    private static Receipt.Step readStep(JsonNode node) {
+        return new Receipt.Step(
                 readHeader(node.path("header")),
                 readCertificate(node.path("finalization")),
                 readSet(node.path("validators")));
     }
 
-    private static ChainReceipt.Claim readClaim(JsonNode node) {
+    private static Receipt.Claim readClaim(JsonNode node) {
         String kind = text(node, "kind");
         if (kind.equals(TRANSACTION)) {
-            return new ChainReceipt.Execution(
-                    readReceipt(node), integer(node, "index"), readHashes(node, "siblings", 32));
+            return new Receipt.Execution(readReceipt(node), integer(node, "index"), readHashes(node, "siblings", 32));
         }
         if (kind.equals(UNEXECUTED)) {
-            return new ChainReceipt.Unexecuted(
+            return new Receipt.Unexecuted(
                     new TransactionId(hash(node, "id")),
                     new BlockTime(number(node, "expiryMillis")),
                     readEntry(node.path("entry")),
-                    list(node, "gaps", ChainReceipt.MAX_GAPS, ReceiptTree::readProof));
+                    list(node, "gaps", Receipt.MAX_GAPS, ReceiptTree::readProof));
         }
         return readEntry(node);
     }
 
-    private static ChainReceipt.Entry readEntry(JsonNode node) {
-        return new ChainReceipt.Entry(
+    private static Receipt.Entry readEntry(JsonNode node) {
+        return new Receipt.Entry(
                 text(node, "kind"),
                 text(node, "name"),
                 node.has("value") ? Optional.of(bytes(text(node, "value"))) : Optional.empty(),
@@ -231,15 +230,17 @@ final class ReceiptTree {
                         : Optional.empty());
     }
 
-    private static Receipt readReceipt(JsonNode node) {
+    private static TransactionResult readReceipt(JsonNode node) {
         TransactionId id = new TransactionId(hash(node, "id"));
         JsonNode ok = node.path("ok");
         if (!ok.isBoolean()) {
             throw new IllegalArgumentException("\"ok\" is neither true nor false");
         }
         return ok.booleanValue()
-                ? new Receipt.Ok(id, list(node, "results", 65_535, result -> bytes(string(result, "results"))))
-                : new Receipt.Failed(id, integer(node, "operation"), text(node, "code"), bytes(text(node, "details")));
+                ? new TransactionResult.Ok(
+                        id, list(node, "results", 65_535, result -> bytes(string(result, "results"))))
+                : new TransactionResult.Failed(
+                        id, integer(node, "operation"), text(node, "code"), bytes(text(node, "details")));
     }
 
     private static BlockHeader readHeader(JsonNode node) {

@@ -9,8 +9,8 @@ import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Instant;
 import java.util.HexFormat;
 
@@ -31,7 +31,7 @@ public final class Statement {
 
     public static ObjectNode members(Outcome.Proven proven) {
         ObjectNode out = JsonNodeFactory.instance.objectNode();
-        if (proven.claim() instanceof ChainReceipt.Entry entry) {
+        if (proven.claim() instanceof Receipt.Entry entry) {
             out.put("kind", entry.kind()).put("name", entry.name());
             out.put("present", entry.value().isPresent());
             entry.value()
@@ -39,15 +39,15 @@ public final class Statement {
                             describe(entry.kind(), value, proven.under().time(), out));
             return out;
         }
-        if (proven.claim() instanceof ChainReceipt.Unexecuted unexecuted) {
+        if (proven.claim() instanceof Receipt.Unexecuted unexecuted) {
             return out.put("kind", "transaction")
                     .put("name", unexecuted.id().toString())
                     .put("absentIfExpiryMillis", unexecuted.expiry().millis());
         }
-        Receipt receipt = ((ChainReceipt.Execution) proven.claim()).receipt();
+        TransactionResult receipt = ((Receipt.Execution) proven.claim()).receipt();
         out.put("kind", "transaction").put("name", receipt.transaction().toString());
-        out.put("ok", receipt instanceof Receipt.Ok);
-        if (receipt instanceof Receipt.Failed failed) {
+        out.put("ok", receipt instanceof TransactionResult.Ok);
+        if (receipt instanceof TransactionResult.Failed failed) {
             out.put("code", failed.code()).put("message", Failure.messageOf(failed));
         }
         return out;
@@ -70,19 +70,19 @@ public final class Statement {
         }
     }
 
-    private static String claim(ChainReceipt.Claim claim, BlockTime time) {
-        if (claim instanceof ChainReceipt.Entry entry) {
+    private static String claim(Receipt.Claim claim, BlockTime time) {
+        if (claim instanceof Receipt.Entry entry) {
             return entry.value()
                     .map(value -> present(entry, value, time))
                     .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
         }
-        if (claim instanceof ChainReceipt.Unexecuted unexecuted) {
+        if (claim instanceof Receipt.Unexecuted unexecuted) {
             // The receipt does not prove the expiry, so the statement depends on it.
             return "transaction " + unexecuted.id() + ", if its expiry is " + instant(unexecuted.expiry())
                     + ", was not executed and never will be";
         }
-        Receipt receipt = ((ChainReceipt.Execution) claim).receipt();
-        if (receipt instanceof Receipt.Failed failed) {
+        TransactionResult receipt = ((Receipt.Execution) claim).receipt();
+        if (receipt instanceof TransactionResult.Failed failed) {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
                     + failed.operation() + ": " + Quoted.of(Failure.messageOf(failed)) + ")";
         }
@@ -93,7 +93,7 @@ public final class Statement {
         return Instant.ofEpochMilli(time.millis());
     }
 
-    private static String present(ChainReceipt.Entry entry, byte[] value, BlockTime time) {
+    private static String present(Receipt.Entry entry, byte[] value, BlockTime time) {
         String name = entry.kind() + " " + Quoted.of(entry.name());
         try {
             return switch (entry.kind()) {

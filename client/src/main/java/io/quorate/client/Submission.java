@@ -1,8 +1,8 @@
 package io.quorate.client;
 
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 
 /**
  * The status of a transaction, as reported by a node: executed, pending, expired or unknown. Only after {@link Expired}
@@ -15,7 +15,7 @@ public sealed interface Submission {
     sealed interface Executed extends Submission {}
 
     /** Executed in this block, with this result. */
-    record Final(TransactionId id, Height height, Receipt receipt) implements Executed {}
+    record Final(TransactionId id, Height height, TransactionResult receipt) implements Executed {}
 
     /** Executed in a block that the nodes no longer have. An archive node has the result. */
     record Pruned(TransactionId id) implements Executed {}

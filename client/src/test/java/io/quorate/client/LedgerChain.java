@@ -1,6 +1,7 @@
 package io.quorate.client;
 
-import io.quorate.client.genesis.GenesisFormat;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.chain.window.Absence;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
@@ -11,7 +12,6 @@ import io.quorate.ledger.KeyProofs;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.window.Absence;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -28,7 +28,6 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -38,6 +37,7 @@ import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -117,7 +117,7 @@ final class LedgerChain {
     }
 
     /** Adds a block one second after the last. */
-    List<Receipt> block(Transaction... transactions) {
+    List<TransactionResult> block(Transaction... transactions) {
         return block(Duration.ofSeconds(1), List.of(transactions));
     }
 
@@ -136,7 +136,7 @@ final class LedgerChain {
         return set;
     }
 
-    private List<Receipt> block(Duration later, List<Transaction> transactions) {
+    private List<TransactionResult> block(Duration later, List<Transaction> transactions) {
         BlockHeader parent = top().header();
         EpochStart epoch = store.head().orElseThrow().epoch();
         BlockTime time = parent.time().plus(later);
@@ -158,8 +158,9 @@ final class LedgerChain {
                 Block.operationCount(transactions),
                 Block.bodySize(transactions),
                 MerkleTree.root(transactions.stream().map(Transaction::bytes).toList()),
-                MerkleTree.root(
-                        execution.receipts().stream().map(Receipt::toBytes).toList()),
+                MerkleTree.root(execution.receipts().stream()
+                        .map(TransactionResult::toBytes)
+                        .toList()),
                 execution.stateRoot(),
                 set.hash(),
                 execution.next().hash());
@@ -206,42 +207,42 @@ final class LedgerChain {
 
     // ---- receipts, created as in a node
 
-    ChainReceipt receipt(String kind, String name) {
+    Receipt receipt(String kind, String name) {
         return receipt(kind, name, Optional.empty());
     }
 
-    ChainReceipt receipt(String kind, String name, Optional<Height> from) {
+    Receipt receipt(String kind, String name, Optional<Height> from) {
         try (StateSnapshot snapshot = store.snapshot()) {
             StateKey key = new LedgerEntries().key(kind, name).orElseThrow();
             return build(
                     snapshot.height(),
-                    new ChainReceipt.Entry(kind, name, snapshot.get(key), new LedgerQueries(snapshot).prove(key)),
+                    new Receipt.Entry(kind, name, snapshot.get(key), new LedgerQueries(snapshot).prove(key)),
                     from);
         }
     }
 
-    ChainReceipt receipt(TransactionId id) {
+    Receipt receipt(TransactionId id) {
         ReceiptBuilder.Executed executed =
                 ReceiptBuilder.claim(store, store.locate(id).orElseThrow()).orElseThrow();
         return build(executed.height(), executed.claim(), Optional.empty());
     }
 
-    ChainReceipt unexecuted(TransactionId id, BlockTime expiry) {
+    Receipt unexecuted(TransactionId id, BlockTime expiry) {
         try (StateSnapshot snapshot = store.snapshot()) {
             LedgerQueries queries = new LedgerQueries(snapshot);
             StateKey key = LedgerQueries.executedKey();
             return build(
                     snapshot.height(),
-                    new ChainReceipt.Unexecuted(
+                    new Receipt.Unexecuted(
                             id,
                             expiry,
-                            new ChainReceipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), queries.prove(key)),
+                            new Receipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), queries.prove(key)),
                             ((Absence.Shown) queries.absence(id, expiry)).gaps()),
                     Optional.empty());
         }
     }
 
-    private ChainReceipt build(Height height, ChainReceipt.Claim claim, Optional<Height> from) {
+    private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) {
         return ((ReceiptBuilder.Built.Ready) new ReceiptBuilder(store, genesis).build(height, claim, from)).receipt();
     }
 

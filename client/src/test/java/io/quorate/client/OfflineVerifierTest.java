@@ -2,20 +2,20 @@ package io.quorate.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.client.genesis.GenesisFormat;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +31,7 @@ class OfflineVerifierTest {
     private final OfflineVerifier verifier =
             new OfflineVerifier(GenesisFormat.parse(chain.genesisFile, "genesis.json"));
 
-    private String proven(ChainReceipt receipt) {
+    private String proven(Receipt receipt) {
         Outcome json = verifier.verify(ReceiptJson.write(receipt), Optional.empty());
         Outcome protobuf = verifier.verify(StoredForms.encode(receipt), Optional.empty());
         assertThat(json).isInstanceOf(Outcome.Proven.class);
@@ -60,7 +60,7 @@ class OfflineVerifierTest {
                 .endsWith("final by power 300 of 300");
     }
 
-    private ChainReceipt receiptOfAnEmptyChain() {
+    private Receipt receiptOfAnEmptyChain() {
         chain.block();
         return chain.receipt("decision", "upgrade-7");
     }
@@ -83,9 +83,9 @@ class OfflineVerifierTest {
     void aTransactionIsProvenToHaveSucceededOrFailed() {
         Transaction good = chain.transaction(ALICE, new Operation.RegisterInstance("a"));
         Transaction bad = chain.transaction(BOB, new Operation.RegisterInstance("a"));
-        List<Receipt> receipts = chain.block(good, bad);
+        List<TransactionResult> receipts = chain.block(good, bad);
 
-        assertThat(receipts.get(1)).isInstanceOf(Receipt.Failed.class);
+        assertThat(receipts.get(1)).isInstanceOf(TransactionResult.Failed.class);
         assertThat(proven(chain.receipt(good.id())))
                 .startsWith("transaction " + good.id() + " was executed and succeeded");
         assertThat(proven(chain.receipt(bad.id())))
@@ -111,7 +111,7 @@ class OfflineVerifierTest {
                         .toList());
         chain.block();
 
-        ChainReceipt receipt = chain.receipt("decision", "upgrade-7");
+        Receipt receipt = chain.receipt("decision", "upgrade-7");
 
         assertThat(receipt.steps()).as("nobody of the first set is left").hasSizeGreaterThan(1);
         assertThat(receipt.last().header().epoch().number()).isEqualTo(8);
@@ -126,7 +126,7 @@ class OfflineVerifierTest {
         }
         chain.block();
 
-        ChainReceipt receipt = chain.receipt("decision", "upgrade-7");
+        Receipt receipt = chain.receipt("decision", "upgrade-7");
 
         assertThat(receipt.steps()).hasSize(1);
         proven(receipt);
@@ -139,7 +139,7 @@ class OfflineVerifierTest {
         chain.block();
         Pin pin = new Pin(
                 new Height(2), chain.store.block(new Height(2)).orElseThrow().id());
-        ChainReceipt receipt = chain.receipt("decision", "upgrade-7", Optional.of(pin.height()));
+        Receipt receipt = chain.receipt("decision", "upgrade-7", Optional.of(pin.height()));
 
         assertThat(verifier.verify(receipt, Optional.of(pin)))
                 .isInstanceOfSatisfying(
@@ -166,8 +166,8 @@ class OfflineVerifierTest {
     @Test
     void aClaimIsMatchedAgainstTheRequestedSubject() {
         decide();
-        ChainReceipt.Claim decision = chain.receipt("decision", "upgrade-7").claim();
-        ChainReceipt.Claim key = chain.receipt("key", "upgrade-7").claim();
+        Receipt.Claim decision = chain.receipt("decision", "upgrade-7").claim();
+        Receipt.Claim key = chain.receipt("key", "upgrade-7").claim();
 
         assertThat(new About.Decision("upgrade-7").fits(decision)).isTrue();
         assertThat(new About.Decision("upgrade-8").fits(decision)).isFalse();

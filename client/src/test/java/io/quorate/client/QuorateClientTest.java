@@ -9,9 +9,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -84,7 +84,7 @@ class QuorateClientTest {
 
         assertThat(done).isInstanceOfSatisfying(Submission.Final.class, submission -> {
             assertThat(submission.height()).isEqualTo(new Height(7));
-            assertThat(((Receipt.Ok) submission.receipt()).results()).hasSize(1);
+            assertThat(((TransactionResult.Ok) submission.receipt()).results()).hasSize(1);
         });
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.submit");
         assertThat(calls.get(0).path("params").path("waitMillis").asInt()).isEqualTo(3_000);
@@ -100,7 +100,7 @@ class QuorateClientTest {
 
         assertThat(client().await(id, Optional.empty(), Duration.ofSeconds(20)))
                 .isEqualTo(new Submission.Final(
-                        id, new Height(9), new Receipt.Failed(id, 1, "NOT_FOUND", new byte[] {2})));
+                        id, new Height(9), new TransactionResult.Failed(id, 1, "NOT_FOUND", new byte[] {2})));
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.wait");
         assertThat(calls.get(0).path("params").path("id").asText()).isEqualTo(id.toString());
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);

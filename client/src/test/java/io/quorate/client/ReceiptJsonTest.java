@@ -3,18 +3,18 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.charset.StandardCharsets;
@@ -35,11 +35,11 @@ class ReceiptJsonTest {
     private static final LedgerChain CHAIN = new LedgerChain();
     private static final OfflineVerifier VERIFIER = new OfflineVerifier(CHAIN.genesis);
 
-    private static ChainReceipt inclusion;
-    private static ChainReceipt exclusion;
-    private static ChainReceipt execution;
-    private static ChainReceipt failure;
-    private static ChainReceipt unexecuted;
+    private static Receipt inclusion;
+    private static Receipt exclusion;
+    private static Receipt execution;
+    private static Receipt failure;
+    private static Receipt unexecuted;
 
     @BeforeAll
     static void aFewReceipts() {
@@ -61,10 +61,10 @@ class ReceiptJsonTest {
             CHAIN.block(CHAIN.transaction(alice, new Operation.DeleteValue("none", Optional.empty())));
         }
         unexecuted = CHAIN.unexecuted(never.id(), never.expiry());
-        assertThat(((ChainReceipt.Unexecuted) unexecuted.claim()).gaps()).hasSizeGreaterThan(2);
+        assertThat(((Receipt.Unexecuted) unexecuted.claim()).gaps()).hasSizeGreaterThan(2);
     }
 
-    private static List<ChainReceipt> all() {
+    private static List<Receipt> all() {
         return List.of(inclusion, exclusion, execution, failure, unexecuted);
     }
 
@@ -74,11 +74,11 @@ class ReceiptJsonTest {
 
     @Test
     void receiptsAreWrittenAndRead() {
-        for (ChainReceipt receipt : all()) {
+        for (Receipt receipt : all()) {
             byte[] json = ReceiptJson.write(receipt);
 
             assertThat(StoredForms.encode(ReceiptJson.read(json))).isEqualTo(StoredForms.encode(receipt));
-            assertThat(ReceiptJson.write(StoredForms.chainReceipt(StoredForms.encode(receipt))))
+            assertThat(ReceiptJson.write(StoredForms.receipt(StoredForms.encode(receipt))))
                     .isEqualTo(json);
         }
     }
@@ -107,7 +107,7 @@ class ReceiptJsonTest {
     @Test
     void everyFlippedBitIsRefused() {
         Map<Check, Integer> refusals = new EnumMap<>(Check.class);
-        for (ChainReceipt receipt : List.of(inclusion, exclusion)) {
+        for (Receipt receipt : List.of(inclusion, exclusion)) {
             byte[] json = ReceiptJson.write(receipt);
             assertThat(verify(json)).isInstanceOf(Outcome.Proven.class);
             for (int bit = 0; bit < 8 * json.length; bit++) {
@@ -137,10 +137,10 @@ class ReceiptJsonTest {
         chain.endEpoch();
         chain.endEpoch();
         chain.block();
-        ChainReceipt stepped = chain.receipt("key", "none");
+        Receipt stepped = chain.receipt("key", "none");
         assertThat(stepped.steps()).hasSizeGreaterThan(1);
         Height pinned = new Height(2);
-        ChainReceipt checked = chain.receipt("key", "none", Optional.of(pinned));
+        Receipt checked = chain.receipt("key", "none", Optional.of(pinned));
         assertThat(checked.checkpoint()).isPresent();
         OfflineVerifier other = new OfflineVerifier(chain.genesis);
         Pin pin = new Pin(pinned, chain.store.block(pinned).orElseThrow().id());
@@ -166,25 +166,23 @@ class ReceiptJsonTest {
     /** Anyone can compute the seal of a forged receipt, so the proofs themselves must fail. */
     @Test
     void aProofOfAbsenceIsInvalidForAnotherTransaction() {
-        ChainReceipt.Unexecuted claim = (ChainReceipt.Unexecuted) unexecuted.claim();
+        Receipt.Unexecuted claim = (Receipt.Unexecuted) unexecuted.claim();
         TransactionId executed =
-                ((ChainReceipt.Execution) execution.claim()).receipt().transaction();
-        List<ChainReceipt.Claim> forged = List.of(
-                new ChainReceipt.Unexecuted(executed, claim.expiry(), claim.entry(), claim.gaps()),
-                new ChainReceipt.Unexecuted(claim.id(), new BlockTime(Long.MAX_VALUE), claim.entry(), claim.gaps()),
-                new ChainReceipt.Unexecuted(
+                ((Receipt.Execution) execution.claim()).receipt().transaction();
+        List<Receipt.Claim> forged = List.of(
+                new Receipt.Unexecuted(executed, claim.expiry(), claim.entry(), claim.gaps()),
+                new Receipt.Unexecuted(claim.id(), new BlockTime(Long.MAX_VALUE), claim.entry(), claim.gaps()),
+                new Receipt.Unexecuted(
                         claim.id(),
                         claim.expiry(),
                         claim.entry(),
                         claim.gaps().subList(1, claim.gaps().size())),
-                new ChainReceipt.Unexecuted(claim.id(), claim.expiry(), claim.entry(), List.of()),
-                new ChainReceipt.Unexecuted(
-                        claim.id(), claim.expiry(), (ChainReceipt.Entry) inclusion.claim(), claim.gaps()),
-                new ChainReceipt.Unexecuted(
-                        claim.id(), claim.expiry(), (ChainReceipt.Entry) exclusion.claim(), claim.gaps()));
-        for (ChainReceipt.Claim other : forged) {
-            ChainReceipt unsealed = new ChainReceipt(
-                    unexecuted.checkpoint(), unexecuted.steps(), unexecuted.descent(), other, Hash.ZERO);
+                new Receipt.Unexecuted(claim.id(), claim.expiry(), claim.entry(), List.of()),
+                new Receipt.Unexecuted(claim.id(), claim.expiry(), (Receipt.Entry) inclusion.claim(), claim.gaps()),
+                new Receipt.Unexecuted(claim.id(), claim.expiry(), (Receipt.Entry) exclusion.claim(), claim.gaps()));
+        for (Receipt.Claim other : forged) {
+            Receipt unsealed =
+                    new Receipt(unexecuted.checkpoint(), unexecuted.steps(), unexecuted.descent(), other, Hash.ZERO);
             assertThat(VERIFIER.verify(unsealed.sealed(StoredForms.seal(unsealed)), Optional.empty()))
                     .as(other.toString())
                     .isInstanceOfSatisfying(

@@ -3,19 +3,19 @@ package io.quorate.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VotingPower;
@@ -40,19 +40,19 @@ class StatementTest {
     private static final PublicKey OWNER = PublicKey.of(new byte[32]);
 
     private static String absent(String kind, String name) {
-        return statement(new ChainReceipt.Entry(kind, name, Optional.empty(), proof()));
+        return statement(new Receipt.Entry(kind, name, Optional.empty(), proof()));
     }
 
     private static String valued(String key, byte[] value) {
         StoredValue stored = new StoredValue(Bytes.of(value), OWNER, Height.ZERO);
-        return statement(new ChainReceipt.Entry("key", key, Optional.of(stored.toBytes()), proof()));
+        return statement(new Receipt.Entry("key", key, Optional.of(stored.toBytes()), proof()));
     }
 
     private static SparseMerkleProof proof() {
         return new SparseMerkleProof(List.of(), Optional.empty());
     }
 
-    private static String statement(ChainReceipt.Claim claim) {
+    private static String statement(Receipt.Claim claim) {
         BlockHeader header = new BlockHeader(
                 BlockHeader.VERSION,
                 new ChainId(Hash.ZERO),
@@ -87,8 +87,8 @@ class StatementTest {
     @Test
     void theStatementOfAnAbsentTransactionNamesItsAssumedExpiry() {
         TransactionId id = new TransactionId(Hash.ZERO);
-        ChainReceipt.Entry entry = new ChainReceipt.Entry("executed", "", Optional.empty(), proof());
-        assertThat(statement(new ChainReceipt.Unexecuted(id, new BlockTime(1_735_689_000_000L), entry, List.of())))
+        Receipt.Entry entry = new Receipt.Entry("executed", "", Optional.empty(), proof());
+        assertThat(statement(new Receipt.Unexecuted(id, new BlockTime(1_735_689_000_000L), entry, List.of())))
                 .isEqualTo(
                         "transaction " + id + ", if its expiry is 2024-12-31T23:50:00Z, was not executed and never will"
                                 + " be, as of block 5 (2025-01-01T00:00:00Z), final by power 300 of 300");

@@ -3,6 +3,7 @@ package io.quorate.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Reading;
@@ -12,12 +13,11 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.KeyValueHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +112,7 @@ final class ClientHistory {
                     write.start());
             write.answer()
                     .map(done -> (Result.Put) Result.decode(
-                            ((Receipt.Ok) done.receipt()).results().get(0)))
+                            ((TransactionResult.Ok) done.receipt()).results().get(0)))
                     .ifPresent(put -> call.answer(
                             put.created() ? KeyValueHistory.Told.CREATED : KeyValueHistory.Told.DONE, write.end()));
         }

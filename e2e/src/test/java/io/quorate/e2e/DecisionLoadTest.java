@@ -18,8 +18,8 @@ import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -173,8 +173,8 @@ class DecisionLoadTest {
         finals.incrementAndGet();
     }
 
-    private static String code(Receipt receipt) {
-        return receipt instanceof Receipt.Failed failed ? failed.code() : "OK";
+    private static String code(TransactionResult receipt) {
+        return receipt instanceof TransactionResult.Failed failed ? failed.code() : "OK";
     }
 
     /** Submits the transaction to one node after another until one reports it as final. It executes only once. */

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;

@@ -6,13 +6,13 @@ import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
 import java.time.Duration;

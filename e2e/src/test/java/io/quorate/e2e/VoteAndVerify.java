@@ -1,19 +1,19 @@
 package io.quorate.e2e;
 
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Statement;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.client.genesis.GenesisFormat;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
 import io.quorate.protocol.receipt.Outcome;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -40,7 +40,7 @@ public final class VoteAndVerify {
 
         // The node may be wrong or lie. The verifier needs no trust in the node.
         OfflineVerifier verifier = new OfflineVerifier(genesis);
-        ChainReceipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
+        Receipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
         Outcome outcome = verifier.verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Proven proven) {
             System.out.println("proven: " + Statement.of(proven));

@@ -1,9 +1,9 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.PastSets;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;

@@ -1,18 +1,18 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.validators.PastSets;
-import io.quorate.ledger.validators.Production;
-import io.quorate.ledger.validators.SlashRecords;
-import io.quorate.ledger.window.TransactionWindow;
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.staking.Production;
+import io.quorate.chain.staking.SlashRecords;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.window.TransactionWindow;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class BlockExecutor {
     private final BlockContext block;
     private final boolean backlog;
     private final List<Transaction> included = new ArrayList<>();
-    private final List<Receipt> receipts = new ArrayList<>();
+    private final List<TransactionResult> receipts = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
     private long totalWork;
     /** The part of the work that counts against the limit. */

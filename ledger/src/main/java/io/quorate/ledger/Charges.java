@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.state.RecordWriter;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.RecordWriter;
 import io.quorate.protocol.types.ChainId;
 import java.nio.charset.StandardCharsets;
 

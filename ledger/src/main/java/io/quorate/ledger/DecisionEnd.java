@@ -1,12 +1,12 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Overlay;
 import io.quorate.ledger.accounts.Summary;
 import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Decisions;
-import io.quorate.ledger.state.Overlay;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.decisions.Ballot;
@@ -10,7 +11,6 @@ import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Prunings;
 import io.quorate.ledger.decisions.SealedBallot;
 import io.quorate.ledger.instances.Instance;
-import io.quorate.ledger.state.Overlay;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import java.util.List;

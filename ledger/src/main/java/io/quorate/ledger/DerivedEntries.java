@@ -1,10 +1,10 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.window.TransactionWindow;
 import io.quorate.ledger.decisions.DecisionIndexes;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.Space;
-import io.quorate.ledger.validators.StakeTotals;
-import io.quorate.ledger.window.TransactionWindow;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;

@@ -1,14 +1,14 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.ConsensusKeys;
-import io.quorate.ledger.validators.PastSets;
-import io.quorate.ledger.validators.Production;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorAccount.Keys;
-import io.quorate.ledger.validators.ValidatorScore;
-import io.quorate.ledger.validators.ValidatorStatus;
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.staking.Production;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorAccount.Keys;
+import io.quorate.chain.staking.ValidatorScore;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.chain.state.Overlay;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Staking;

@@ -1,17 +1,17 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.staking.Slash;
+import io.quorate.chain.staking.Slash.Reason;
+import io.quorate.chain.staking.SlashRecords;
+import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.ConsensusKeys;
-import io.quorate.ledger.validators.PastSets;
-import io.quorate.ledger.validators.Slash;
-import io.quorate.ledger.validators.Slash.Reason;
-import io.quorate.ledger.validators.SlashRecords;
-import io.quorate.ledger.validators.StakeTotals;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;

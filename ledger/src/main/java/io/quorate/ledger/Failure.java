@@ -1,15 +1,15 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Why a transaction failed: the decoded form of a {@link Receipt.Failed}, as {@link Result} is that of a success. A
+ * Why a transaction failed: the decoded form of a {@link TransactionResult.Failed}, as {@link Result} is that of a success. A
  * receipt holds codes and data only; {@link #message} makes the sentence. Immutable.
  *
  * <p>The receipt's details are one byte for the case of the code, then the values: a number in 8 bytes, an instance id
@@ -72,7 +72,7 @@ public record Failure(FailureReason reason, List<Detail> details) {
      *
      * @throws IllegalArgumentException if this version does not know the code or its case, or the details are malformed
      */
-    public static Failure of(Receipt.Failed receipt) {
+    public static Failure of(TransactionResult.Failed receipt) {
         FailureCode code = FailureCode.valueOf(receipt.code());
         RecordReader in = new RecordReader(receipt.details());
         FailureReason reason = in.coded(
@@ -93,7 +93,7 @@ public record Failure(FailureReason reason, List<Detail> details) {
     }
 
     /** The sentence for a receipt, also for one that cannot be decoded. Safe to print, whoever sent the receipt. */
-    public static String messageOf(Receipt.Failed receipt) {
+    public static String messageOf(TransactionResult.Failed receipt) {
         try {
             return of(receipt).message();
         } catch (IllegalArgumentException e) {
@@ -102,7 +102,7 @@ public record Failure(FailureReason reason, List<Detail> details) {
     }
 
     /** The receipt of a transaction that failed at the operation with this index, from 0. */
-    public Receipt.Failed toReceipt(TransactionId transaction, int operation) {
+    public TransactionResult.Failed toReceipt(TransactionId transaction, int operation) {
         RecordWriter out = new RecordWriter().octet(reason.number());
         for (Detail detail : details) {
             if (detail instanceof Detail.Numeric number) {
@@ -113,7 +113,8 @@ public record Failure(FailureReason reason, List<Detail> details) {
                 out.key(((Detail.Account) detail).value());
             }
         }
-        return new Receipt.Failed(transaction, operation, reason.code().name(), out.toBytes());
+        return new TransactionResult.Failed(
+                transaction, operation, reason.code().name(), out.toBytes());
     }
 
     /** A sentence for people. Its wording may change in any version. */

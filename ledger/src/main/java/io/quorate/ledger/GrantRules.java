@@ -1,14 +1,14 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.Grant;
+import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.GrantStake;
 import io.quorate.ledger.accounts.Usage;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.Grant;
-import io.quorate.ledger.validators.StakeTotals;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;

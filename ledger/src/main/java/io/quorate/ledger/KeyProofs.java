@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.RecordWriter;
 import io.quorate.protocol.types.ChainId;
 import java.nio.charset.StandardCharsets;
 

@@ -1,9 +1,9 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.StateAudit;
-import io.quorate.ledger.validators.PastSets;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.SortedState;

@@ -1,11 +1,11 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.Grant;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.Grant;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
@@ -18,9 +21,6 @@ import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.VotingPower;

@@ -1,11 +1,11 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.accounts.Summary;
 import io.quorate.ledger.accounts.Usage;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.work.Price;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.LedgerTerms;

@@ -1,6 +1,6 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.validators.Slash;
+import io.quorate.chain.staking.Slash;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Evidence;
 import java.util.ArrayList;

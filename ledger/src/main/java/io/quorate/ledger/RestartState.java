@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.Space;
-import io.quorate.ledger.state.StateTree;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateTree;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;

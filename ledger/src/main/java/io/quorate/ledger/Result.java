@@ -1,10 +1,10 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.Slash;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.Decision;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.ledger.validators.Slash;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorAccount.Keys;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.Failure.Detail;
 import io.quorate.ledger.Operation.Join;
 import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.ConsensusKeys;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorAccount.Keys;
-import io.quorate.ledger.validators.ValidatorStatus;
 import java.util.Optional;
 
 /**

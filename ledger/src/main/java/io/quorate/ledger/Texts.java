@@ -1,6 +1,6 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.state.RecordWriter;
+import io.quorate.chain.state.RecordWriter;
 
 /**
  * Checks the texts in operations. Each method returns the text, or throws IllegalArgumentException if it is malformed.

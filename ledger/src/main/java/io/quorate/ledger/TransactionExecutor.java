@@ -1,5 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.Price;
+import io.quorate.chain.work.WorkMeter;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.DeleteValue;
@@ -14,14 +17,11 @@ import io.quorate.ledger.Operation.RevealBallot;
 import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.work.Price;
-import io.quorate.ledger.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
     /**
      * What a transaction does if its block includes it. A failed one has work, but neither changes nor events.
      */
-    record Effect(Receipt receipt, long work, Overlay changes, List<Event> events) {}
+    record Effect(TransactionResult receipt, long work, Overlay changes, List<Event> events) {}
 
     Effect execute(Transaction transaction) {
         // The size of the validator set bounds the work of evidence, and no fault may be too large to punish.
@@ -39,13 +39,13 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
                 Ledger.accuses(transaction) ? WorkMeter.unlimited() : new WorkMeter(Ledger.MAX_TRANSACTION_WORK);
         OperationContext context =
                 new OperationContext(new Overlay(state, meter), rules, block, transaction, new ArrayList<>());
-        Receipt receipt = decodeAndApply(context);
-        return receipt instanceof Receipt.Ok
+        TransactionResult receipt = decodeAndApply(context);
+        return receipt instanceof TransactionResult.Ok
                 ? new Effect(receipt, meter.used(), context.state(), context.events())
                 : new Effect(receipt, meter.used(), new Overlay(state), List.of());
     }
 
-    private Receipt decodeAndApply(OperationContext context) {
+    private TransactionResult decodeAndApply(OperationContext context) {
         Transaction transaction = context.transaction();
         WorkMeter meter = context.state().meter();
         // The limits on a transaction's size keep these charges below its work limit.
@@ -80,7 +80,7 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
         return operation;
     }
 
-    private static Receipt applyAll(OperationContext context, List<Operation> operations) {
+    private static TransactionResult applyAll(OperationContext context, List<Operation> operations) {
         WorkMeter meter = context.state().meter();
         List<Event> events = context.events();
         List<byte[]> results = new ArrayList<>(operations.size());
@@ -92,7 +92,7 @@ record TransactionExecutor(ReadableState state, LedgerRules rules, BlockContext 
                 meter.charge(Price.BYTE_WRITTEN, result.length);
                 results.add(result);
             }
-            return new Receipt.Ok(context.transactionId(), results);
+            return new TransactionResult.Ok(context.transactionId(), results);
         } catch (RefusedException e) {
             return e.failure().toReceipt(context.transactionId(), results.size());
         } catch (WorkMeter.ExhaustedException e) {

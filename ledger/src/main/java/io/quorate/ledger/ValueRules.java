@@ -1,12 +1,12 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.ledger.Operation.DeleteValue;
 import io.quorate.ledger.Operation.Expected;
 import io.quorate.ledger.Operation.PutValue;
 import io.quorate.ledger.accounts.Summary;
 import io.quorate.ledger.accounts.Usage;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.RecordWriter;
 import io.quorate.ledger.values.StoredValue;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.protocol.types.ValidatorSet;
 
 /** Reads the weight of a vote from the current state. See ledger.md, Decisions. */

@@ -3,12 +3,12 @@ package io.quorate.ledger;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.Production;
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateTree;
 import io.quorate.ledger.Operation.PutValue;
 import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.validators.Production;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;

@@ -2,15 +2,15 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.GrantStake;
 import io.quorate.ledger.Operation.Join;
 import io.quorate.ledger.Operation.Leave;
 import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.Unjail;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;

@@ -8,8 +8,8 @@ import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.ValueView;
 import io.quorate.ledger.RandomChain.Step;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -154,17 +154,17 @@ class DeterminismTest {
         LedgerTestChain together = RandomChain.fresh();
         LedgerTestChain separate = RandomChain.fresh();
         for (Step step : RandomChain.steps(seed, BLOCKS)) {
-            List<Receipt> receipts = together.block(step.time(), step.transactions());
-            List<Receipt> others =
+            List<TransactionResult> receipts = together.block(step.time(), step.transactions());
+            List<TransactionResult> others =
                     new ArrayList<>(step.transactions().isEmpty() ? separate.block(step.time(), List.of()) : List.of());
             for (Transaction transaction : step.transactions()) {
                 others.addAll(separate.block(step.time(), List.of(transaction)));
             }
-            assertThat(others.stream().map(Receipt::toBytes).toList())
+            assertThat(others.stream().map(TransactionResult::toBytes).toList())
                     .as("seed %d", seed)
                     .usingElementComparator(Arrays::compare)
                     .containsExactlyElementsOf(
-                            receipts.stream().map(Receipt::toBytes).toList());
+                            receipts.stream().map(TransactionResult::toBytes).toList());
             assertThat(decisions(separate)).as("seed %d", seed).isEqualTo(decisions(together));
         }
         together.block();

@@ -2,15 +2,15 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.state.RecordWriter;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ class FailureTest {
         for (FailureReason reason : FailureReason.values()) {
             Failure failure = new Failure(
                     reason, reason.types().stream().map(FailureTest::sample).toList());
-            Receipt.Failed receipt = failure.toReceipt(ID, 0);
+            TransactionResult.Failed receipt = failure.toReceipt(ID, 0);
             assertThat(Failure.of(receipt)).isEqualTo(failure);
             assertThat(failure.message()).doesNotContain("{}");
             lines.add(reason + " " + receipt.code() + " " + HexFormat.of().formatHex(receipt.details()));
@@ -58,9 +58,9 @@ class FailureTest {
 
     @Test
     void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
-        Receipt receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
+        TransactionResult receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Failure.messageOf((Receipt.Failed) receipt)).isEqualTo("instance web-1 is not registered");
+        assertThat(Failure.messageOf((TransactionResult.Failed) receipt)).isEqualTo("instance web-1 is not registered");
         assertThat(new String(receipt.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
                 .doesNotContain("instance");
@@ -69,7 +69,7 @@ class FailureTest {
     @Test
     void forgedDetailsNeverReachTheSentence() {
         for (String details : List.of("", "09", "00000000011b", "00000000016100", "00ffffffff")) {
-            assertThat(Failure.messageOf(new Receipt.Failed(
+            assertThat(Failure.messageOf(new TransactionResult.Failed(
                             ID, 0, "NOT_REGISTERED", HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
@@ -89,7 +89,8 @@ class FailureTest {
         assertThat(byMessage).hasSizeGreaterThan(40).allSatisfy((message, bytes) -> {
             Transaction sent = chain.transactionOf(
                     LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes));
-            assertThat(chain.block(sent)).containsExactly(new Receipt.Failed(sent.id(), 0, MALFORMED, new byte[] {0}));
+            assertThat(chain.block(sent))
+                    .containsExactly(new TransactionResult.Failed(sent.id(), 0, MALFORMED, new byte[] {0}));
         });
     }
 

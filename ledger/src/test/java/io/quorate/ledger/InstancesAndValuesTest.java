@@ -4,6 +4,7 @@ import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.ledger.LedgerQueries.ValueView;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.DeleteValue;
@@ -11,10 +12,9 @@ import io.quorate.ledger.Operation.Expected;
 import io.quorate.ledger.Operation.PutValue;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.accounts.Usage;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -92,17 +92,17 @@ class InstancesAndValuesTest {
 
     @Test
     void aFailedOperationUndoesOnlyItsOwnTransaction() {
-        List<Receipt> receipts = chain.block(
+        List<TransactionResult> receipts = chain.block(
                 chain.transaction(ANNA, put("before", "1")),
                 chain.transaction(ANNA, put("a", "1"), new RegisterInstance("i"), delete("missing"), put("b", "1")),
                 chain.transaction(ANNA, put("after", "1")));
 
-        assertThat(receipts.get(0)).isInstanceOf(Receipt.Ok.class);
-        assertThat(receipts.get(1)).isInstanceOfSatisfying(Receipt.Failed.class, failed -> {
+        assertThat(receipts.get(0)).isInstanceOf(TransactionResult.Ok.class);
+        assertThat(receipts.get(1)).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
             assertThat(failed.operation()).isEqualTo(2);
             assertThat(failed.code()).isEqualTo("NO_SUCH_KEY");
         });
-        assertThat(receipts.get(2)).isInstanceOf(Receipt.Ok.class);
+        assertThat(receipts.get(2)).isInstanceOf(TransactionResult.Ok.class);
         assertThat(chain.queries().value("a")).isEmpty();
         assertThat(chain.queries().instance("i")).isEmpty();
         assertThat(chain.queries().summary().keys()).isEqualTo(2);
@@ -111,13 +111,13 @@ class InstancesAndValuesTest {
 
     @Test
     void aMalformedOperationIsReportedBeforeOtherFailures() {
-        Receipt receipt = chain.block(chain.transactionOf(
+        TransactionResult receipt = chain.block(chain.transactionOf(
                         ANNA,
                         chain.time().plus(LedgerTestChain.MINUTE),
                         List.of(delete("missing").encode(), new RegisterInstance("i").encode(), new byte[] {99})))
                 .get(0);
 
-        assertThat(receipt).isInstanceOfSatisfying(Receipt.Failed.class, failed -> {
+        assertThat(receipt).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
             assertThat(failed.operation()).isEqualTo(2);
             assertThat(failed.code()).isEqualTo("MALFORMED_OPERATION");
             assertThat(Failure.of(failed).details()).isEmpty();

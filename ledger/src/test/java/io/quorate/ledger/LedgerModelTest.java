@@ -14,8 +14,8 @@ import io.quorate.ledger.decisions.SealedBallot;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -92,7 +92,7 @@ class LedgerModelTest {
                 expectations.add(expectation);
                 model = expectation.failure().isEmpty() ? after : model;
             }
-            List<Receipt> receipts = chain.block(time, transactions);
+            List<TransactionResult> receipts = chain.block(time, transactions);
             for (int i = 0; i < receipts.size(); i++) {
                 assertThat(expectationOf(receipts.get(i)))
                         .as("%s, transaction %d", where, i)
@@ -117,8 +117,8 @@ class LedgerModelTest {
         return new Expectation(0, Optional.empty());
     }
 
-    private static Expectation expectationOf(Receipt receipt) {
-        return receipt instanceof Receipt.Failed failed
+    private static Expectation expectationOf(TransactionResult receipt) {
+        return receipt instanceof TransactionResult.Failed failed
                 ? new Expectation(failed.operation(), Optional.of(FailureCode.valueOf(failed.code())))
                 : new Expectation(0, Optional.empty());
     }

@@ -4,6 +4,8 @@ import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.ledger.Operation.CastVote;
@@ -19,8 +21,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.StateTree;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.ReadableState;
@@ -29,8 +29,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class LedgerTest {
         LedgerTestChain chain = LedgerTestChain.fresh();
         assertThat(chain.root().toHex()).isEqualTo("3ef56bb8a0dec407790edb1abbc952243d4a9c59353392be7161485b5724a938");
 
-        List<Receipt> receipts = new ArrayList<>(chain.block(
+        List<TransactionResult> receipts = new ArrayList<>(chain.block(
                 chain.transaction(ANNA, new RegisterInstance("a"), put("k", "v"), put("gone", "v")),
                 chain.transaction(BEN, new RegisterInstance("b"), new RegisterInstance("a")),
                 chain.transaction(BEN, new RegisterInstance("b"))));
@@ -57,7 +57,9 @@ class LedgerTest {
                 chain.transaction(BEN, vote("b", "lunch", "stew")),
                 chain.transaction(ANNA, new DeleteValue("gone", Optional.empty()))));
 
-        assertThat(MerkleTree.root(receipts.stream().map(Receipt::toBytes).toList())
+        assertThat(MerkleTree.root(receipts.stream()
+                                .map(TransactionResult::toBytes)
+                                .toList())
                         .toHex())
                 .isEqualTo("fdae77829936a4a9ad7a0657f2bdf8858f3ee62f23e7cc2d4dac5c7993f5575d");
         assertThat(chain.root().toHex()).isEqualTo("8411bc678686457329379630afab63aba44c486c7f4b5fb08c1128e8336d16b8");
@@ -71,7 +73,7 @@ class LedgerTest {
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
         Electorate both = new Electorate.Listed(List.of("a", "b"));
-        List<Receipt> receipts = new ArrayList<>(chain.block(
+        List<TransactionResult> receipts = new ArrayList<>(chain.block(
                 chain.transaction(
                         ANNA,
                         new OpenDecision(
@@ -100,7 +102,9 @@ class LedgerTest {
                 chain.transaction(ANNA, new RevealBallot("a", "secret", "x", NONCE), new PruneDecision("short")),
                 chain.transaction(ANNA, vote("b", "short", "x"))));
 
-        assertThat(MerkleTree.root(receipts.stream().map(Receipt::toBytes).toList())
+        assertThat(MerkleTree.root(receipts.stream()
+                                .map(TransactionResult::toBytes)
+                                .toList())
                         .toHex())
                 .isEqualTo("d7c59f249fe2094bd8eb9348853112db8cb52dd06f4efe7673b9fb70dc9be256");
         assertThat(chain.root().toHex()).isEqualTo("28d3b98a470f5e22bb6b3cea42007fceea95dcb08ce13f1f59f6749b5fc96c35");

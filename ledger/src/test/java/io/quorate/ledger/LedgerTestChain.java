@@ -2,13 +2,13 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.state.StateTree;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -23,8 +23,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -148,11 +148,11 @@ final class LedgerTestChain {
     }
 
     /** Executes a block one second after the last and returns the receipts. */
-    List<Receipt> block(Transaction... transactions) {
+    List<TransactionResult> block(Transaction... transactions) {
         return block(time.plus(Duration.ofSeconds(1)), List.of(transactions));
     }
 
-    List<Receipt> block(BlockTime at, List<Transaction> transactions) {
+    List<TransactionResult> block(BlockTime at, List<Transaction> transactions) {
         Outcome outcome = tryBlock(at, transactions);
         assertThat(outcome).isInstanceOf(Execution.class);
         Execution execution = (Execution) outcome;
@@ -177,24 +177,24 @@ final class LedgerTestChain {
     }
 
     /** Executes a block with one transaction and returns its receipt. */
-    Receipt apply(PublicKey sender, Operation... operations) {
+    TransactionResult apply(PublicKey sender, Operation... operations) {
         return block(transaction(sender, operations)).get(0);
     }
 
     /** Executes a transaction that must succeed and returns the result of its last operation. */
     Result succeed(PublicKey sender, Operation... operations) {
-        Receipt receipt = apply(sender, operations);
-        assertThat(receipt).isInstanceOf(Receipt.Ok.class);
-        List<byte[]> results = ((Receipt.Ok) receipt).results();
+        TransactionResult receipt = apply(sender, operations);
+        assertThat(receipt).isInstanceOf(TransactionResult.Ok.class);
+        List<byte[]> results = ((TransactionResult.Ok) receipt).results();
         assertThat(results).hasSameSizeAs(operations);
         return Result.decode(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     FailureCode fail(PublicKey sender, Operation... operations) {
-        Receipt receipt = apply(sender, operations);
-        assertThat(receipt).isInstanceOf(Receipt.Failed.class);
-        return Failure.of((Receipt.Failed) receipt).reason().code();
+        TransactionResult receipt = apply(sender, operations);
+        assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
+        return Failure.of((TransactionResult.Failed) receipt).reason().code();
     }
 
     Ledger ledger() {

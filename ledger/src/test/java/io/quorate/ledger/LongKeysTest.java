@@ -18,11 +18,11 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +123,7 @@ class LongKeysTest {
         for (byte[] forged : List.of(
                 Arrays.copyOf(key.toBytes(), 32),
                 Arrays.copyOfRange(key.address().toBytes(), 2, 34))) {
-            assertThat(chain.apply(PublicKey.of(forged), vote)).isInstanceOf(Receipt.Failed.class);
+            assertThat(chain.apply(PublicKey.of(forged), vote)).isInstanceOf(TransactionResult.Failed.class);
         }
         assertThatThrownBy(() -> chain.transaction(key.address(), vote)).hasMessageContaining("34 bytes");
         chain.succeed(key, vote);

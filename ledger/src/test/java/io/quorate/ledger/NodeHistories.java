@@ -2,16 +2,16 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.state.TreePages;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +74,7 @@ final class NodeHistories {
                 ? List.of(
                         valid.work(),
                         valid.stateRoot(),
-                        Receipt.root(valid.receipts()),
+                        TransactionResult.root(valid.receipts()),
                         valid.next().hash(),
                         valid.events())
                 : List.of(outcome);

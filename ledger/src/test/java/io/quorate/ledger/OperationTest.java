@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.staking.Slash;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
@@ -29,8 +31,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.Slash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;

@@ -3,15 +3,15 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quorate.chain.staking.Slash;
+import io.quorate.chain.staking.Slash.Reason;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.ledger.Operation.Join;
 import io.quorate.ledger.Operation.Leave;
 import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
-import io.quorate.ledger.validators.Slash;
-import io.quorate.ledger.validators.Slash.Reason;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;

@@ -7,6 +7,7 @@ import static io.quorate.ledger.Poll.nonce;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
@@ -20,7 +21,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.LedgerTerms;
 import java.io.IOException;

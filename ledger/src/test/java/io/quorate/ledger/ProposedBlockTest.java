@@ -14,8 +14,8 @@ import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.time.Duration;
 import java.util.List;
@@ -35,9 +35,9 @@ class ProposedBlockTest {
         Execution proposed = propose(deciding);
 
         assertThat(proposed.footprint()).isLessThan(24L << 20);
-        List<Receipt> checked = chain.block(
+        List<TransactionResult> checked = chain.block(
                 chain.time(), deciding.subList(0, proposed.receipts().size()));
-        assertThat(checked).isNotEmpty().hasOnlyElementsOfType(Receipt.Ok.class);
+        assertThat(checked).isNotEmpty().hasOnlyElementsOfType(TransactionResult.Ok.class);
         assertThat(proposed.stateRoot()).isEqualTo(chain.root());
     }
 
@@ -136,9 +136,10 @@ class ProposedBlockTest {
                         failing ? new Operation.PruneDecision("none") : new Operation.RegisterInstance("e0")))
                 .toList();
 
-        List<Receipt> receipts = propose(openings).receipts();
+        List<TransactionResult> receipts = propose(openings).receipts();
 
         assertThat(receipts).hasSizeBetween(20, 70);
-        assertThat(receipts).hasOnlyElementsOfType(failing ? Receipt.Failed.class : Receipt.Ok.class);
+        assertThat(receipts)
+                .hasOnlyElementsOfType(failing ? TransactionResult.Failed.class : TransactionResult.Ok.class);
     }
 }

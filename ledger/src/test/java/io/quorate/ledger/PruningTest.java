@@ -18,8 +18,8 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -257,7 +257,7 @@ class PruningTest {
                 transactions.add(chain.transaction(ANNA, operations.toArray(Operation[]::new)));
             }
             chain.block(transactions.toArray(Transaction[]::new))
-                    .forEach(receipt -> assertThat(receipt).isInstanceOf(Receipt.Ok.class));
+                    .forEach(receipt -> assertThat(receipt).isInstanceOf(TransactionResult.Ok.class));
             long lists = Math.min(block + 1, 2);
             assertThat(chain.queries().usage(ANNA).bytes())
                     .as("at most the lists of this block and of the one before")

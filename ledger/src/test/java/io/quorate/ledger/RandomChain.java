@@ -6,8 +6,8 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.LedgerTerms;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class RandomChain {
         List<String> lines = new ArrayList<>();
         Hash seen = Hash.ZERO;
         for (Step step : steps(seed, blocks)) {
-            for (Receipt receipt : chain.block(step.time(), step.transactions())) {
+            for (TransactionResult receipt : chain.block(step.time(), step.transactions())) {
                 seen = Sha256.hash(seen.toBytes(), receipt.toBytes());
             }
             lines.add(chain.root().toHex());

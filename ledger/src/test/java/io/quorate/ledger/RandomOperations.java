@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Operation.CastVote;
@@ -16,7 +17,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Duration;
 import java.util.ArrayList;

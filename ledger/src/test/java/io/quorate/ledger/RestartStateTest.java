@@ -2,12 +2,12 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.window.Absence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.window.Absence;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
@@ -17,8 +17,8 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.List;
@@ -69,9 +69,9 @@ class RestartStateTest {
             if (original.height().number() % 20 == 7) {
                 restarted.restart(7);
             }
-            assertThat(Receipt.root(restarted.block(step.time(), step.transactions())))
+            assertThat(TransactionResult.root(restarted.block(step.time(), step.transactions())))
                     .as("seed %d, block %s", seed, restarted.height())
-                    .isEqualTo(Receipt.root(original.block(step.time(), step.transactions())));
+                    .isEqualTo(TransactionResult.root(original.block(step.time(), step.transactions())));
         }
         assertThat(restarted.events()).isEqualTo(original.events());
         assertThat(restarted.queries().summary()).isEqualTo(original.queries().summary());

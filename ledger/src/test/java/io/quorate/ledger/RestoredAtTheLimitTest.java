@@ -3,6 +3,7 @@ package io.quorate.ledger;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.OpenDecision;
 import io.quorate.ledger.Operation.PutValue;
@@ -10,13 +11,12 @@ import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.decisions.BallotRule;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ class RestoredAtTheLimitTest {
         for (int bytes : new int[] {padding - MARGIN_BYTES, padding}) {
             List<Transaction> block = block(votes, bytes);
             Execution expected = (Execution) executed(block);
-            assertThat(expected.receipts()).hasOnlyElementsOfType(Receipt.Ok.class);
+            assertThat(expected.receipts()).hasOnlyElementsOfType(TransactionResult.Ok.class);
             assertThat(on(restored, block)).isInstanceOfSatisfying(Execution.class, actual -> {
                 assertThat(actual.stateRoot()).isEqualTo(expected.stateRoot());
                 assertThat(actual.work()).isEqualTo(expected.work());
@@ -81,7 +81,7 @@ class RestoredAtTheLimitTest {
                             IntStream.range(from, from + 100)
                                     .mapToObj(i -> chain.transaction(ANNA, operation.apply(i)))
                                     .toList()))
-                    .hasOnlyElementsOfType(Receipt.Ok.class);
+                    .hasOnlyElementsOfType(TransactionResult.Ok.class);
         }
     }
 

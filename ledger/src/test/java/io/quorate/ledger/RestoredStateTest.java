@@ -3,8 +3,8 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.StateAudit;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;

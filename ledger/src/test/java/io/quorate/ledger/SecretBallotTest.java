@@ -7,6 +7,7 @@ import static io.quorate.ledger.Poll.nonce;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
 import io.quorate.ledger.Operation.CommitBallot;
@@ -16,7 +17,6 @@ import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.SealedBallot;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.util.Arrays;

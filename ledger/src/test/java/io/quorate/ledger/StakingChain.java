@@ -2,6 +2,10 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -14,10 +18,6 @@ import io.quorate.ledger.Operation.GrantStake;
 import io.quorate.ledger.Operation.Join;
 import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
@@ -35,12 +35,12 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
@@ -241,23 +241,23 @@ final class StakingChain {
     // ---- blocks
 
     /** Executes a block with one transaction and returns its receipt. */
-    Receipt apply(String name, Operation... operations) {
+    TransactionResult apply(String name, Operation... operations) {
         return block(false, List.of(transaction(account(name), operations))).get(0);
     }
 
     /** Executes a transaction that must succeed and returns the result of its last operation. */
     Result succeed(String name, Operation... operations) {
-        Receipt receipt = apply(name, operations);
-        assertThat(receipt).as("%s", receipt).isInstanceOf(Receipt.Ok.class);
-        List<byte[]> results = ((Receipt.Ok) receipt).results();
+        TransactionResult receipt = apply(name, operations);
+        assertThat(receipt).as("%s", receipt).isInstanceOf(TransactionResult.Ok.class);
+        List<byte[]> results = ((TransactionResult.Ok) receipt).results();
         return Result.decode(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     String fail(String name, Operation... operations) {
-        Receipt receipt = apply(name, operations);
-        assertThat(receipt).isInstanceOf(Receipt.Failed.class);
-        return Failure.of((Receipt.Failed) receipt).reason().code().name();
+        TransactionResult receipt = apply(name, operations);
+        assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
+        return Failure.of((TransactionResult.Failed) receipt).reason().code().name();
     }
 
     void accuse(Evidence evidence) {
@@ -278,7 +278,7 @@ final class StakingChain {
         return set();
     }
 
-    List<Receipt> block(boolean last, List<Transaction> transactions) {
+    List<TransactionResult> block(boolean last, List<Transaction> transactions) {
         return block(last, time.plus(Duration.ofSeconds(1)), transactions);
     }
 
@@ -299,7 +299,7 @@ final class StakingChain {
         others = Optional.of(new NodeHistories(ledger, entries, seed));
     }
 
-    List<Receipt> block(boolean last, BlockTime at, List<Transaction> transactions) {
+    List<TransactionResult> block(boolean last, BlockTime at, List<Transaction> transactions) {
         Execution execution = (Execution) outcome(last, at, transactions);
         height++;
         time = at;
@@ -314,7 +314,7 @@ final class StakingChain {
         }
         root = execution.stateRoot();
         assertThat(StateTree.root(state())).isEqualTo(root);
-        for (Receipt receipt : execution.receipts()) {
+        for (TransactionResult receipt : execution.receipts()) {
             history = Sha256.hash(history.toBytes(), receipt.toBytes());
         }
         for (Event event : execution.events()) {

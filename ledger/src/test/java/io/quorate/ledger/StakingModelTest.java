@@ -10,8 +10,8 @@ import io.quorate.ledger.Operation.SubmitEvidence;
 import io.quorate.ledger.Operation.Unjail;
 import io.quorate.ledger.StakingModel.Member;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -97,7 +97,7 @@ class StakingModelTest {
                     expected.get(expected.size() - 1).ifPresent(failures::add);
                 }
                 boolean last = random.nextInt(3) == 0;
-                List<Receipt> receipts = chain.block(last, transactions);
+                List<TransactionResult> receipts = chain.block(last, transactions);
                 assertThat(receipts.stream().map(Run::failure).toList())
                         .as("seed %d: %s", seed, story)
                         .isEqualTo(expected);
@@ -109,8 +109,8 @@ class StakingModelTest {
             }
         }
 
-        private static Optional<FailureCode> failure(Receipt receipt) {
-            return receipt instanceof Receipt.Failed failed
+        private static Optional<FailureCode> failure(TransactionResult receipt) {
+            return receipt instanceof TransactionResult.Failed failed
                     ? Optional.of(FailureCode.valueOf(failed.code()))
                     : Optional.empty();
         }

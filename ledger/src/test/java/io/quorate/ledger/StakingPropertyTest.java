@@ -2,10 +2,10 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.ActivationQueue;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.validators.ActivationQueue;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;

@@ -3,15 +3,15 @@ package io.quorate.ledger;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.work.Price;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.RegisterInstance;
 import io.quorate.ledger.Operation.RotateKey;
 import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.work.Price;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Arrays;
 import java.util.List;
@@ -66,7 +66,7 @@ class WorkLimitTest {
         assertThat(chain.tryBlock(chain.time(), five)).isInstanceOf(Outcome.Invalid.class);
         assertThat(chain.block(chain.time(), five.subList(0, 4)))
                 .allSatisfy(receipt -> assertThat(
-                                Failure.of((Receipt.Failed) receipt).reason())
+                                Failure.of((TransactionResult.Failed) receipt).reason())
                         .isEqualTo(FailureReason.WORK_LIMIT_EXCEEDED));
         assertThat(chain.decision("t0").orElseThrow().voteCount()).isOne();
         assertThat(chain.events(Ledger.DECISION_MADE)).isEmpty();
@@ -94,7 +94,7 @@ class WorkLimitTest {
         assertThat(chain.outcome(List.of(small, large))).isInstanceOf(Outcome.Invalid.class);
         Execution execution =
                 (Execution) chain.outcome(List.of(chain.transaction(ANNA, new RegisterInstance("i")), large));
-        assertThat(execution.receipts()).hasOnlyElementsOfType(Receipt.Ok.class);
+        assertThat(execution.receipts()).hasOnlyElementsOfType(TransactionResult.Ok.class);
         assertThat(execution.work()).isGreaterThan(Ledger.MAX_BLOCK_WORK);
     }
 }

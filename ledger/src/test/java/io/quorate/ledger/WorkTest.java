@@ -3,6 +3,8 @@ package io.quorate.ledger;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.Space;
 import io.quorate.ledger.Operation.CastVote;
 import io.quorate.ledger.Operation.CommitBallot;
 import io.quorate.ledger.Operation.OpenDecision;
@@ -13,8 +15,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.ReadableState;

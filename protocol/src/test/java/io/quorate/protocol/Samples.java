@@ -17,7 +17,6 @@ import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -26,6 +25,7 @@ import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -195,12 +195,13 @@ public final class Samples {
                         round, new View(random.nextLong(round.view().number())), block.id())));
     }
 
-    public Receipt receipt() {
+    public TransactionResult receipt() {
         TransactionId id = new TransactionId(hash());
         if (random.nextBoolean()) {
-            return new Receipt.Failed(id, random.nextInt(256), "CODE_" + random.nextInt(9), new byte[] {1, 0, -23});
+            return new TransactionResult.Failed(
+                    id, random.nextInt(256), "CODE_" + random.nextInt(9), new byte[] {1, 0, -23});
         }
-        return new Receipt.Ok(
+        return new TransactionResult.Ok(
                 id,
                 Stream.generate(() -> bytes(random.nextInt(40)))
                         .limit(1 + random.nextInt(4))

@@ -13,7 +13,6 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -21,6 +20,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.View;
 import io.quorate.storage.Records.HeadMark;
 import java.nio.charset.StandardCharsets;
@@ -236,7 +236,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
-    public Optional<List<Receipt>> receipts(Height height) {
+    public Optional<List<TransactionResult>> receipts(Height height) {
         return read(Column.RECEIPTS, Records.key(height), StoredForms::receipts);
     }
 
@@ -275,7 +275,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
-    public List<ChainReceipt.Step> origin() {
+    public List<Receipt.Step> origin() {
         return read(Column.META, ORIGIN, StoredForms::steps).orElse(List.of());
     }
 

@@ -12,7 +12,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.storage.Records.HeadMark;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -19,11 +19,11 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -199,12 +199,12 @@ final class StoredSamples {
                             block.header().stateRoot(),
                             set(epoch.number())))
                     : Optional.empty();
-            List<Receipt> receipts = new ArrayList<>();
+            List<TransactionResult> receipts = new ArrayList<>();
             for (Transaction transaction : block.transactions()) {
                 receipts.add(
                         random.nextBoolean()
-                                ? new Receipt.Ok(transaction.id(), List.of())
-                                : new Receipt.Failed(transaction.id(), 0, "no", new byte[] {1, 2, 3}));
+                                ? new TransactionResult.Ok(transaction.id(), List.of())
+                                : new TransactionResult.Failed(transaction.id(), 0, "no", new byte[] {1, 2, 3}));
             }
             boolean delete = random.nextInt(10) == 0;
             TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.system;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -8,8 +10,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -22,8 +22,8 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
@@ -194,7 +194,7 @@ public final class StateBenchmark implements Runnable {
                     head.height().next(), new Epoch(1), time, genesis.validators(), new ValidatorIndex(0), false);
             Outcome outcome = ledger.execute(store.state(), context, transactions);
             if (!(outcome instanceof Execution execution)
-                    || !execution.receipts().stream().allMatch(Receipt.Ok.class::isInstance)) {
+                    || !execution.receipts().stream().allMatch(TransactionResult.Ok.class::isInstance)) {
                 throw new IllegalStateException("the block is invalid: " + outcome);
             }
             Hash set = genesis.validators().hash();

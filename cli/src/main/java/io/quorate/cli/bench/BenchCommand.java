@@ -2,8 +2,8 @@ package io.quorate.cli.bench;
 
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
+import io.quorate.api.text.Durations;
 import io.quorate.cli.bench.BenchOptions.Pace;
-import io.quorate.client.text.Durations;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;

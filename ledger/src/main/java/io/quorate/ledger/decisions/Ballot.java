@@ -1,7 +1,7 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 

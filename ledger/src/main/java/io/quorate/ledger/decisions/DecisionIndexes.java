@@ -1,9 +1,9 @@
 package io.quorate.ledger.decisions;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.StateKey;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

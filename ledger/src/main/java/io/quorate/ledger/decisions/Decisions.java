@@ -1,12 +1,12 @@
 package io.quorate.ledger.decisions;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.decisions.Count.Tally;
 import io.quorate.ledger.decisions.Decision.Closing;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.quorate.ledger.decisions;
 
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

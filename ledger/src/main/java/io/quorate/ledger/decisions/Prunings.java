@@ -1,9 +1,9 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.ledger.state.Space;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import java.nio.charset.StandardCharsets;

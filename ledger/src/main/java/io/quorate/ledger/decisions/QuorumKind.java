@@ -1,6 +1,6 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.state.RecordReader;
+import io.quorate.chain.state.RecordReader;
 
 /** The condition for a result. The codes are stored and never change. */
 public enum QuorumKind {

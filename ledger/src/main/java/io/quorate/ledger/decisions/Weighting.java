@@ -1,6 +1,6 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.state.RecordReader;
+import io.quorate.chain.state.RecordReader;
 
 /** How votes are weighted. Weights are read when the decision opens. The codes are stored and never change. */
 public enum Weighting {

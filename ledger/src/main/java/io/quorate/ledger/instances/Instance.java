@@ -1,10 +1,10 @@
 package io.quorate.ledger.instances;
 
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.RecordReader;
-import io.quorate.ledger.state.RecordWriter;
-import io.quorate.ledger.state.Space;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Height;

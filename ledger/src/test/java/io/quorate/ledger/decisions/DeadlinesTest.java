@@ -2,8 +2,8 @@ package io.quorate.ledger.decisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.Space;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
 import io.quorate.protocol.types.BlockTime;
 import java.util.Comparator;
 import java.util.Optional;

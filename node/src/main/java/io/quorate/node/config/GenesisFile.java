@@ -1,7 +1,7 @@
 package io.quorate.node.config;
 
-import io.quorate.client.genesis.GenesisException;
-import io.quorate.client.genesis.GenesisFormat;
+import io.quorate.api.genesis.GenesisException;
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.client.text.Nearest;
+import io.quorate.api.text.Nearest;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.protocol.receipt.Pin;
 import java.net.InetAddress;

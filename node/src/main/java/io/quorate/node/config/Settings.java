@@ -1,6 +1,6 @@
 package io.quorate.node.config;
 
-import io.quorate.client.text.Nearest;
+import io.quorate.api.text.Nearest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.SigningState;

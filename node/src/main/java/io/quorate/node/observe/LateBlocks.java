@@ -4,8 +4,8 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
@@ -72,7 +72,7 @@ public final class LateBlocks implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         dueAt = nanos.getAsLong() + intervalNanos;

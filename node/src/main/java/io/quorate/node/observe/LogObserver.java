@@ -7,10 +7,10 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -175,7 +175,7 @@ public final class LogObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         blocks++;

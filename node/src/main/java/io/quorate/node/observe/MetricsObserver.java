@@ -12,12 +12,12 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
@@ -214,7 +214,11 @@ public final class MetricsObserver implements Observer {
 
     @Override
     public void finalized(
-            Round round, Block block, List<Receipt> receipts, List<Event> events, Optional<Certificate> certificate) {
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Event> events,
+            Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
         metrics.roundsCompleted.increment();
         Duration since = Duration.ofNanos(now - lastFinality);

@@ -7,11 +7,11 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import java.util.HashSet;
@@ -119,7 +119,7 @@ public final class Observers implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         forEach(observer -> observer.finalized(round, block, receipts, events, certificate));

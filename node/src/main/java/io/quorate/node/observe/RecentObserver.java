@@ -11,9 +11,9 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
@@ -137,7 +137,7 @@ public final class RecentObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Application.Event> applicationEvents,
             Optional<Certificate> certificate) {
         Optional<Duration> latency = Optional.ofNullable(proposals.remove(block.id()))

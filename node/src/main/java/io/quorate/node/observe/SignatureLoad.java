@@ -7,8 +7,8 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class SignatureLoad implements Observer {
     public synchronized void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         used += block.transactions().size();

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime;
 
-import io.quorate.ledger.state.TreePages;
+import io.quorate.chain.state.TreePages;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.PeerNetwork;

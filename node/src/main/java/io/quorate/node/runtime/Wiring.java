@@ -1,11 +1,11 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;

@@ -1,13 +1,13 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerSnapshots;
 import io.quorate.ledger.RestartState;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;

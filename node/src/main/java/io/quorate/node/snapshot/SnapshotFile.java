@@ -16,9 +16,9 @@ import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message.SnapshotMessage;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.StagingDirectory;
@@ -201,7 +201,7 @@ public final class SnapshotFile {
     private static Optional<SnapshotContent> next(DataInputStream in) throws IOException {
         try {
             int length = in.readInt();
-            if (length < 0 || length > 2 * SnapshotMessage.MAX_BYTES + ChainReceipt.MAX_BYTES) {
+            if (length < 0 || length > 2 * SnapshotMessage.MAX_BYTES + Receipt.MAX_BYTES) {
                 throw new IllegalArgumentException("a length is invalid");
             }
             byte[] bytes = new byte[length];

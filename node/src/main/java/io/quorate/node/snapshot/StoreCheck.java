@@ -1,10 +1,10 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerSnapshots;
-import io.quorate.ledger.state.StateAudit;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
@@ -26,10 +26,10 @@ import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.StateView;
@@ -146,9 +146,10 @@ public final class StoreCheck {
                 block,
                 "holds a transaction that is not well signed, or does not match its header");
         transactions += block.transactions().size();
-        Optional<List<Receipt>> receipts = store.receipts(height);
+        Optional<List<TransactionResult>> receipts = store.receipts(height);
         require(
-                receipts.map(all -> Receipt.root(all).equals(block.header().receiptsRoot()))
+                receipts.map(all -> TransactionResult.root(all)
+                                .equals(block.header().receiptsRoot()))
                         .orElseGet(() -> cameWithSnapshot(block)),
                 block,
                 "has other results than its header says");

@@ -2,8 +2,8 @@ package io.quorate.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;

@@ -2,12 +2,12 @@ package io.quorate.node.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.validators.ConsensusKeys;
-import io.quorate.ledger.validators.StakeTotals;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;

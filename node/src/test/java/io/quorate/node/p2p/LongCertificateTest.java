@@ -2,12 +2,12 @@ package io.quorate.node.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.connection.MessageCodec;

@@ -48,7 +48,6 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Phase;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.SigningState;
@@ -57,6 +56,7 @@ import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
@@ -95,7 +95,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     private final UnverifiedMemory unverified = new UnverifiedMemory(1 << 20);
     private final List<Block> chain = new ArrayList<>();
-    private final List<List<Receipt>> receipts = new ArrayList<>();
+    private final List<List<TransactionResult>> receipts = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
     private final Map<Long, Certificate> finalizations = new TreeMap<>();
     private final Map<StateKey, byte[]> state = new TreeMap<>();
@@ -126,8 +126,8 @@ public final class FakeNode implements NodeService, BlockStore {
     sealed interface Fate {
         record Refused(Refusal refusal) implements Fate {}
 
-        record Sealed(Receipt receipt, List<Event> events) implements Fate {
-            Sealed(Receipt receipt) {
+        record Sealed(TransactionResult receipt, List<Event> events) implements Fate {
+            Sealed(TransactionResult receipt) {
                 this(receipt, List.of());
             }
         }
@@ -213,12 +213,12 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** Adds a final block without events. */
-    synchronized void seal(List<Transaction> transactions, List<Receipt> results) {
+    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results) {
         seal(transactions, results, List.of());
     }
 
     /** Adds a final block. */
-    synchronized void seal(List<Transaction> transactions, List<Receipt> results, List<Event> happened) {
+    synchronized void seal(List<Transaction> transactions, List<TransactionResult> results, List<Event> happened) {
         long height = chain.size();
         BlockId parent = chain.isEmpty()
                 ? new BlockId(Hash.ZERO)
@@ -625,7 +625,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public synchronized Optional<List<Receipt>> receipts(Height height) {
+    public synchronized Optional<List<TransactionResult>> receipts(Height height) {
         return height.number() < receipts.size() ? Optional.of(receipts.get((int) height.number())) : Optional.empty();
     }
 

@@ -3,12 +3,12 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Commitment;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.transport.Origin;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +63,9 @@ class SignedCallsTest {
             assertThat(rpc.result("tx.wait", "['" + id + "', 1]").get("status").textValue())
                     .isEqualTo("PENDING");
 
-            rpc.node.seal(List.of(vote), List.of(new Receipt.Failed(vote.id(), 0, "DECISION_CLOSED", new byte[] {1})));
+            rpc.node.seal(
+                    List.of(vote),
+                    List.of(new TransactionResult.Failed(vote.id(), 0, "DECISION_CLOSED", new byte[] {1})));
 
             JsonNode later = rpc.result("tx.wait", "['" + id + "']");
             assertThat(later.path("id").textValue()).isEqualTo(id);
@@ -101,8 +103,8 @@ class SignedCallsTest {
     @Test
     void theErrorForAFailedTransactionHasTheLedgersCode() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
-            rpc.node.behave(transaction ->
-                    new FakeNode.Fate.Sealed(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
+            rpc.node.behave(transaction -> new FakeNode.Fate.Sealed(
+                    new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
             JsonNode error = rpc.error("kv.put", "['k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
             assertThat(error.get("message").textValue()).isEqualTo("the key belongs to the sender that first wrote it");
@@ -219,7 +221,7 @@ class SignedCallsTest {
                     .submitted()
                     .forEach(transaction -> rpc.node.seal(
                             List.of(transaction),
-                            List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2}))));
+                            List.of(new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2}))));
             held.forEach(
                     call -> assertThat(call.join().at("/error/code").intValue()).isEqualTo(-32000));
         }

@@ -3,15 +3,15 @@ package io.quorate.node.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class StrangersCallsTest {
                     Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
 
             int waiting = rpc.node.waiting();
-            rpc.node.seal(List.of(pending), List.of(new Receipt.Ok(pending.id(), List.of())));
+            rpc.node.seal(List.of(pending), List.of(new TransactionResult.Ok(pending.id(), List.of())));
             busy.complete(true);
             assertThat(waiting)
                     .as("else that thread would read the block for each call")
@@ -121,7 +121,8 @@ class StrangersCallsTest {
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
                     Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
 
-            rpc.node.seal(List.of(awaited), List.of(new Receipt.Ok(awaited.id(), List.of(new byte[100_000]))));
+            rpc.node.seal(
+                    List.of(awaited), List.of(new TransactionResult.Ok(awaited.id(), List.of(new byte[100_000]))));
 
             boolean answeredAtOnce = answer.isDone();
             busy.complete(true);

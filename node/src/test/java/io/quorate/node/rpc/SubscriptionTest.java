@@ -11,8 +11,8 @@ import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.SocketLimits;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -572,7 +572,7 @@ class SubscriptionTest {
             assertThat(socket.unread()).as("notifications before the answer").isZero();
             rpc.node.seal(
                     List.of(transaction),
-                    List.of(new Receipt.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
+                    List.of(new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
             assertThat(socket.answer().at("/0/result/fromHeight").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(2);

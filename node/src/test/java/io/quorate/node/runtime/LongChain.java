@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -7,7 +8,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;

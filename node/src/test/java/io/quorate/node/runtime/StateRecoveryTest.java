@@ -3,12 +3,12 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.state.Overlay;
-import io.quorate.ledger.state.Space;
-import io.quorate.ledger.state.StateTree;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.BlockStore;

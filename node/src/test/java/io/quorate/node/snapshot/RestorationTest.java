@@ -3,9 +3,9 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;

@@ -3,13 +3,13 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerSnapshots;
-import io.quorate.ledger.state.TreePages;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;

@@ -16,7 +16,6 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -24,6 +23,7 @@ import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -202,9 +202,9 @@ final class FromWire {
                 PublicKey.of(wire.getKey().toByteArray()), new VotingPower(wire.getPower()), wire.getLeaderWeight());
     }
 
-    static List<Receipt> receipts(Wire.Receipts wire) {
+    static List<TransactionResult> receipts(Wire.Receipts wire) {
         return wire.getReceiptsList().stream()
-                .map(receipt -> Receipt.fromBytes(receipt.toByteArray()))
+                .map(receipt -> TransactionResult.fromBytes(receipt.toByteArray()))
                 .toList();
     }
 

@@ -7,9 +7,9 @@ import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +25,9 @@ final class ReceiptForm {
         MessageShape leaf = MessageShape.of("leaf", Field.bytes(1, Hash.SIZE), Field.bytes(2, Hash.SIZE));
         MessageShape entry = MessageShape.of(
                 "claim of an entry",
-                Field.bytes(1, ChainReceipt.MAX_KIND_BYTES),
-                Field.bytes(2, ChainReceipt.MAX_NAME_BYTES),
-                Field.bytes(3, ChainReceipt.MAX_CONTENT_BYTES),
+                Field.bytes(1, Receipt.MAX_KIND_BYTES),
+                Field.bytes(2, Receipt.MAX_NAME_BYTES),
+                Field.bytes(3, Receipt.MAX_CONTENT_BYTES),
                 Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH),
                 Field.message(5, leaf));
         return MessageShape.of(
@@ -36,14 +36,14 @@ final class ReceiptForm {
                 Field.messages(
                         2,
                         MessageShape.of("step", header, Field.message(2, certificate), Field.message(3, validatorSet)),
-                        ChainReceipt.MAX_STEPS),
-                Field.bytes(3, BlockHeader.BYTES, ChainReceipt.MAX_DESCENT),
+                        Receipt.MAX_STEPS),
+                Field.bytes(3, BlockHeader.BYTES, Receipt.MAX_DESCENT),
                 Field.message(4, entry),
                 Field.message(
                         5,
                         MessageShape.of(
                                 "claim of an execution",
-                                Field.bytes(1, ChainReceipt.MAX_CONTENT_BYTES),
+                                Field.bytes(1, Receipt.MAX_CONTENT_BYTES),
                                 Field.number(2),
                                 HASHES_OF_PATH)),
                 Field.bytes(6, Hash.SIZE),
@@ -60,41 +60,41 @@ final class ReceiptForm {
                                                 "gap",
                                                 Field.bytes(1, Hash.SIZE, SparseMerkleProof.MAX_DEPTH),
                                                 Field.message(2, leaf)),
-                                        ChainReceipt.MAX_GAPS))));
+                                        Receipt.MAX_GAPS))));
     }
 
     // ---- to protobuf
 
     /** The receipt without its seal: the content that the seal covers. */
-    static Wire.ChainReceipt.Builder unsealed(ChainReceipt receipt) {
-        Wire.ChainReceipt.Builder wire = Wire.ChainReceipt.newBuilder();
+    static Wire.Receipt.Builder unsealed(Receipt receipt) {
+        Wire.Receipt.Builder wire = Wire.Receipt.newBuilder();
         receipt.checkpoint()
                 .ifPresent(checkpoint -> wire.setCheckpoint(Wire.Checkpoint.newBuilder()
                         .setHeader(bytes(checkpoint.header()))
                         .setSet(ToWire.validatorSet(checkpoint.set()))));
-        for (ChainReceipt.Step step : receipt.steps()) {
+        for (Receipt.Step step : receipt.steps()) {
             wire.addSteps(Wire.Step.newBuilder()
                     .setHeader(bytes(step.header()))
                     .setCertificate(ToWire.certificate(step.certificate()))
                     .setSet(ToWire.validatorSet(step.set())));
         }
         receipt.descent().forEach(header -> wire.addDescent(bytes(header)));
-        if (receipt.claim() instanceof ChainReceipt.Entry entry) {
+        if (receipt.claim() instanceof Receipt.Entry entry) {
             wire.setEntry(entry(entry));
-        } else if (receipt.claim() instanceof ChainReceipt.Execution execution) {
+        } else if (receipt.claim() instanceof Receipt.Execution execution) {
             wire.setExecution(Wire.ExecutionClaim.newBuilder()
                     .setReceipt(ByteString.copyFrom(execution.receipt().toBytes()))
                     .setIndex(execution.index())
                     .addAllSiblings(execution.siblings().stream()
                             .map(ReceiptForm::bytes)
                             .toList()));
-        } else if (receipt.claim() instanceof ChainReceipt.Unexecuted unexecuted) {
+        } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             wire.setUnexecuted(unexecuted(unexecuted));
         }
         return wire;
     }
 
-    private static Wire.UnexecutedClaim unexecuted(ChainReceipt.Unexecuted unexecuted) {
+    private static Wire.UnexecutedClaim unexecuted(Receipt.Unexecuted unexecuted) {
         Wire.UnexecutedClaim.Builder wire = Wire.UnexecutedClaim.newBuilder()
                 .setId(bytes(unexecuted.id().hash()))
                 .setExpiry(unexecuted.expiry().millis())
@@ -107,11 +107,11 @@ final class ReceiptForm {
         return wire.build();
     }
 
-    static Wire.ChainReceipt toWire(ChainReceipt receipt) {
+    static Wire.Receipt toWire(Receipt receipt) {
         return unsealed(receipt).setSeal(bytes(receipt.seal())).build();
     }
 
-    private static Wire.EntryClaim entry(ChainReceipt.Entry entry) {
+    private static Wire.EntryClaim entry(Receipt.Entry entry) {
         Wire.EntryClaim.Builder wire = Wire.EntryClaim.newBuilder()
                 .setKind(entry.kind())
                 .setName(entry.name())
@@ -142,8 +142,8 @@ final class ReceiptForm {
 
     // ---- from protobuf
 
-    static ChainReceipt fromWire(Wire.ChainReceipt wire) {
-        return new ChainReceipt(
+    static Receipt fromWire(Wire.Receipt wire) {
+        return new Receipt(
                 wire.hasCheckpoint() ? Optional.of(checkpoint(wire.getCheckpoint())) : Optional.empty(),
                 wire.getStepsList().stream().map(ReceiptForm::step).toList(),
                 wire.getDescentList().stream().map(ReceiptForm::header).toList(),
@@ -151,24 +151,24 @@ final class ReceiptForm {
                 hash(wire.getSeal()));
     }
 
-    private static ChainReceipt.Checkpoint checkpoint(Wire.Checkpoint wire) {
+    private static Receipt.Checkpoint checkpoint(Wire.Checkpoint wire) {
         FromWire.require(wire.hasSet(), "a checkpoint has no set");
-        return new ChainReceipt.Checkpoint(header(wire.getHeader()), FromWire.validatorSet(wire.getSet()));
+        return new Receipt.Checkpoint(header(wire.getHeader()), FromWire.validatorSet(wire.getSet()));
     }
 
-    private static ChainReceipt.Step step(Wire.Step wire) {
+    private static Receipt.Step step(Wire.Step wire) {
         FromWire.require(wire.hasCertificate() && wire.hasSet(), "a step has no certificate or no set");
-        return new ChainReceipt.Step(
+        return new Receipt.Step(
                 header(wire.getHeader()),
                 FromWire.certificate(wire.getCertificate()),
                 FromWire.validatorSet(wire.getSet()));
     }
 
-    private static ChainReceipt.Claim claim(Wire.ChainReceipt wire) {
+    private static Receipt.Claim claim(Wire.Receipt wire) {
         return switch (wire.getClaimCase()) {
             case ENTRY -> entry(wire.getEntry());
             case EXECUTION ->
-                new ChainReceipt.Execution(
+                new Receipt.Execution(
                         receipt(wire.getExecution().getReceipt().toByteArray()),
                         wire.getExecution().getIndex(),
                         hashes(wire.getExecution().getSiblingsList()));
@@ -180,15 +180,15 @@ final class ReceiptForm {
     /**
      * Refuses other encodings of a receipt: text that is not valid UTF-8 would otherwise be decoded as something else.
      */
-    private static Receipt receipt(byte[] bytes) {
-        Receipt receipt = Receipt.fromBytes(bytes);
+    private static TransactionResult receipt(byte[] bytes) {
+        TransactionResult receipt = TransactionResult.fromBytes(bytes);
         FromWire.require(
                 Arrays.equals(receipt.toBytes(), bytes), "the result of a transaction is not in canonical form");
         return receipt;
     }
 
-    private static ChainReceipt.Entry entry(Wire.EntryClaim wire) {
-        return new ChainReceipt.Entry(
+    private static Receipt.Entry entry(Wire.EntryClaim wire) {
+        return new Receipt.Entry(
                 wire.getKind(),
                 wire.getName(),
                 wire.hasValue() ? Optional.of(wire.getValue().toByteArray()) : Optional.empty(),
@@ -197,9 +197,9 @@ final class ReceiptForm {
                         wire.hasOther() ? Optional.of(leaf(wire.getOther())) : Optional.empty()));
     }
 
-    private static ChainReceipt.Unexecuted unexecuted(Wire.UnexecutedClaim wire) {
+    private static Receipt.Unexecuted unexecuted(Wire.UnexecutedClaim wire) {
         FromWire.require(wire.hasEntry(), "no entry tells what was executed");
-        return new ChainReceipt.Unexecuted(
+        return new Receipt.Unexecuted(
                 new TransactionId(hash(wire.getId())),
                 new BlockTime(wire.getExpiry()),
                 entry(wire.getEntry()),

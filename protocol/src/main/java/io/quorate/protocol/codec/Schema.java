@@ -24,7 +24,7 @@ final class Schema {
     private final MessageShape validatorSet;
     private final MessageShape receipts;
     private final MessageShape evidence;
-    private final MessageShape chainReceipt;
+    private final MessageShape receipt;
 
     private Schema(Limits limits) {
         MessageShape round = MessageShape.of("round", Field.number(1), Field.number(2));
@@ -63,7 +63,7 @@ final class Schema {
         // No length limit: receipts are read only from this node's own disk.
         receipts = MessageShape.of("list of receipts", Field.bytes(1, Integer.MAX_VALUE, limits.transactions()));
 
-        chainReceipt = ReceiptForm.shape(certificate, validatorSet);
+        receipt = ReceiptForm.shape(certificate, validatorSet);
 
         Field header = Field.bytes(2, BlockHeader.BYTES);
         evidence = MessageShape.of(
@@ -177,7 +177,7 @@ final class Schema {
         return evidence;
     }
 
-    MessageShape chainReceipt() {
-        return chainReceipt;
+    MessageShape receipt() {
+        return receipt;
     }
 }

@@ -7,10 +7,10 @@ import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.nio.charset.StandardCharsets;
@@ -85,12 +85,12 @@ public final class StoredForms {
     }
 
     /** The bytes of a block's receipts, in ledger order. */
-    public static byte[] encode(List<Receipt> receipts) {
+    public static byte[] encode(List<TransactionResult> receipts) {
         return ToWire.receipts(receipts).toByteArray();
     }
 
     /** Reads a block's receipts. */
-    public static List<Receipt> receipts(byte[] bytes) {
+    public static List<TransactionResult> receipts(byte[] bytes) {
         return FromWire.receipts(Parsing.parse(bytes, SCHEMA.receipts(), Wire.Receipts.parser()));
     }
 
@@ -102,34 +102,34 @@ public final class StoredForms {
     }
 
     /** A receipt's bytes: its protobuf form. */
-    public static byte[] encode(ChainReceipt receipt) {
+    public static byte[] encode(Receipt receipt) {
         return ReceiptForm.toWire(receipt).toByteArray();
     }
 
     /** Reads a receipt. Only its format is checked. */
-    public static ChainReceipt chainReceipt(byte[] bytes) {
-        if (bytes.length > ChainReceipt.MAX_BYTES) {
-            throw new IllegalArgumentException("a receipt has at most " + ChainReceipt.MAX_BYTES + " bytes");
+    public static Receipt receipt(byte[] bytes) {
+        if (bytes.length > Receipt.MAX_BYTES) {
+            throw new IllegalArgumentException("a receipt has at most " + Receipt.MAX_BYTES + " bytes");
         }
-        return ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.chainReceipt(), Wire.ChainReceipt.parser()));
+        return ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
     }
 
     /** The bytes of certified headers, as those of a receipt that claims nothing. */
-    public static byte[] encode(ChainReceipt.Step... steps) {
-        ChainReceipt.Claim nothing =
-                new ChainReceipt.Entry("", "", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty()));
-        return encode(new ChainReceipt(Optional.empty(), List.of(steps), List.of(), nothing, Hash.ZERO));
+    public static byte[] encode(Receipt.Step... steps) {
+        Receipt.Claim nothing =
+                new Receipt.Entry("", "", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty()));
+        return encode(new Receipt(Optional.empty(), List.of(steps), List.of(), nothing, Hash.ZERO));
     }
 
     /** Reads certified headers. Only their format is checked. */
-    public static List<ChainReceipt.Step> steps(byte[] bytes) {
-        return chainReceipt(bytes).steps();
+    public static List<Receipt.Step> steps(byte[] bytes) {
+        return receipt(bytes).steps();
     }
 
     /**
      * Computes a receipt's seal: SHA-256 over the tag "quorate.receipt.v1" and the receipt's bytes without the seal.
      */
-    public static Hash seal(ChainReceipt receipt) {
+    public static Hash seal(Receipt receipt) {
         return Sha256.hash(SEAL, ReceiptForm.unsealed(receipt).build().toByteArray());
     }
 

@@ -11,7 +11,6 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
@@ -19,6 +18,7 @@ import io.quorate.protocol.types.Status.ViewHoldings;
 import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
@@ -186,7 +186,7 @@ final class ToWire {
         return wire.build();
     }
 
-    static Wire.Receipts receipts(List<Receipt> receipts) {
+    static Wire.Receipts receipts(List<TransactionResult> receipts) {
         return Wire.Receipts.newBuilder()
                 .addAllReceipts(receipts.stream()
                         .map(receipt -> shared(receipt.toBytes()))

@@ -3,7 +3,7 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.Optional;
 
 /**
@@ -57,7 +57,7 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
         if (!header.stateRoot().equals(execution.stateRoot())) {
             return Optional.of("state root " + header.stateRoot() + ", not " + execution.stateRoot());
         }
-        if (!header.receiptsRoot().equals(Receipt.root(execution.receipts()))) {
+        if (!header.receiptsRoot().equals(TransactionResult.root(execution.receipts()))) {
             return Optional.of("its receipts root is not that of its execution");
         }
         if (!header.nextValidators().equals(execution.next().hash())) {

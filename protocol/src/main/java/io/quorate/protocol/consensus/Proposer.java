@@ -11,9 +11,9 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.View;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -167,7 +167,7 @@ final class Proposer {
                 Block.operationCount(chosen),
                 Block.bodySize(chosen),
                 transactionsRoot,
-                Receipt.root(execution.receipts()),
+                TransactionResult.root(execution.receipts()),
                 execution.stateRoot(),
                 epoch.set().hash(),
                 execution.next().hash());

@@ -11,13 +11,13 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -237,7 +237,7 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     @Override
-    public Optional<List<Receipt>> receipts(Height height) {
+    public Optional<List<TransactionResult>> receipts(Height height) {
         return kept(height).map(Commit::receipts);
     }
 

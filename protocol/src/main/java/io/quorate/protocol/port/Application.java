@@ -6,8 +6,8 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
@@ -105,7 +105,7 @@ public interface Application {
     record Execution(
             Hash stateRoot,
             StateChanges changes,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<Event> events,
             ValidatorSet next,
             long work)
@@ -118,7 +118,7 @@ public interface Application {
         /** Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule may depend on it. */
         public long footprint() {
             long bytes = changes.footprint();
-            for (Receipt receipt : receipts) {
+            for (TransactionResult receipt : receipts) {
                 bytes += receipt.footprint();
             }
             for (Event event : events) {

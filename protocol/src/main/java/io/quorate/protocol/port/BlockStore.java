@@ -6,12 +6,12 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public interface BlockStore {
     Optional<Block> block(BlockId id);
 
     /** The receipts of a finalized block. */
-    Optional<List<Receipt>> receipts(Height height);
+    Optional<List<TransactionResult>> receipts(Height height);
 
     /** The events of a finalized block, in order; empty if there is no such block. */
     List<Application.Event> events(Height height);
@@ -105,7 +105,7 @@ public interface BlockStore {
      * If the store began with a snapshot, the certified headers that lead from genesis to its block; else none. Each is
      * trusted because of the one before (see {@code protocol.receipt}).
      */
-    default List<ChainReceipt.Step> origin() {
+    default List<Receipt.Step> origin() {
         return List.of();
     }
 
@@ -146,7 +146,7 @@ public interface BlockStore {
      */
     record Commit(
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             StateChanges changes,
             List<Application.Event> events,
             Optional<Certificate> finalization,

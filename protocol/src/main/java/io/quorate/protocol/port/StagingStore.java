@@ -3,7 +3,7 @@ package io.quorate.protocol.port;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Receipt.Step;
 import java.util.List;
 import java.util.Optional;
 

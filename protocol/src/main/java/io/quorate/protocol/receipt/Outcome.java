@@ -1,7 +1,7 @@
 package io.quorate.protocol.receipt;
 
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.ChainReceipt;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public sealed interface Outcome {
      * @param schemes the schemes of the signatures in the receipt; it is as strong as the weakest
      */
     record Proven(
-            ChainReceipt.Claim claim,
+            Receipt.Claim claim,
             BlockHeader under,
             BlockHeader certified,
             VotingPower signed,

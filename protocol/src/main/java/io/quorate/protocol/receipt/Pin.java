@@ -3,8 +3,8 @@ package io.quorate.protocol.receipt;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 
 /**
  * A block that the reader already knows to be final, from a trusted party or an earlier receipt. It protects against
@@ -33,7 +33,7 @@ public record Pin(Height height, BlockId id) {
     }
 
     /** Whether a receipt contains this block. That alone proves nothing: see {@link ReceiptVerifier}. */
-    public boolean isIn(ChainReceipt receipt) {
+    public boolean isIn(Receipt receipt) {
         return ReceiptVerifier.headers(receipt).stream().anyMatch(this::is);
     }
 

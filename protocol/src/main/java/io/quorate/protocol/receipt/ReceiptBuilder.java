@@ -9,12 +9,12 @@ import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Location;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class ReceiptBuilder {
     /** The result of building a receipt. */
     public sealed interface Built {
         /** A receipt. */
-        record Ready(ChainReceipt receipt) implements Built {}
+        record Ready(Receipt receipt) implements Built {}
 
         /** Neither the block nor a descendant has a finalization in the store yet; try again in a moment. */
         record NotCertified(Height height) implements Built {}
@@ -48,7 +48,7 @@ public final class ReceiptBuilder {
     }
 
     /** The claim that a final transaction was executed, and the block that holds it. */
-    public record Executed(Height height, ChainReceipt.Execution claim) {}
+    public record Executed(Height height, Receipt.Execution claim) {}
 
     /** The claim that a stored transaction was executed. */
     public static Optional<Executed> claim(BlockStore store, Location location) {
@@ -56,12 +56,11 @@ public final class ReceiptBuilder {
                 .filter(receipts -> location.index() < receipts.size())
                 .map(receipts -> {
                     List<byte[]> leaves =
-                            receipts.stream().map(Receipt::toBytes).toList();
+                            receipts.stream().map(TransactionResult::toBytes).toList();
                     MerkleProof path = MerkleTree.prove(leaves, location.index());
                     return new Executed(
                             location.height(),
-                            new ChainReceipt.Execution(
-                                    receipts.get(location.index()), location.index(), path.siblings()));
+                            new Receipt.Execution(receipts.get(location.index()), location.index(), path.siblings()));
                 });
     }
 
@@ -71,7 +70,7 @@ public final class ReceiptBuilder {
      * @param height the height of the header that the claim is proven under
      * @param checkpoint the height of a block that the reader trusts; genesis if empty
      */
-    public Built build(Height height, ChainReceipt.Claim claim, Optional<Height> checkpoint) {
+    public Built build(Height height, Receipt.Claim claim, Optional<Height> checkpoint) {
         Optional<BlockHeader> pinned = Optional.empty();
         if (checkpoint.isPresent()) {
             pinned = header(checkpoint.get());
@@ -89,9 +88,9 @@ public final class ReceiptBuilder {
             return new Built.NotCertified(new Height(least));
         }
         Height top = certified.get().height();
-        if (top.number() - height.number() > ChainReceipt.MAX_DESCENT) {
+        if (top.number() - height.number() > Receipt.MAX_DESCENT) {
             return new Built.Impossible(
-                    "block " + height + " lies more than " + ChainReceipt.MAX_DESCENT + " blocks below block " + least);
+                    "block " + height + " lies more than " + Receipt.MAX_DESCENT + " blocks below block " + least);
         }
         List<BlockHeader> descent = new ArrayList<>();
         for (long number = height.number(); number < top.number(); number++) {
@@ -101,22 +100,22 @@ public final class ReceiptBuilder {
             }
             descent.add(header.get());
         }
-        Optional<ChainReceipt.Checkpoint> start = pinned.filter(
+        Optional<Receipt.Checkpoint> start = pinned.filter(
                         header -> header.height().number() < height.number())
-                .map(header -> new ChainReceipt.Checkpoint(header, set(header.epoch())));
+                .map(header -> new Receipt.Checkpoint(header, set(header.epoch())));
         Optional<List<Step>> steps = steps(start, certified.get());
         if (steps.isEmpty()) {
             return new Built.Impossible("the validators changed so often that the way from "
-                    + (start.isPresent() ? "that block" : "genesis") + " takes more than " + ChainReceipt.MAX_STEPS
+                    + (start.isPresent() ? "that block" : "genesis") + " takes more than " + Receipt.MAX_STEPS
                     + " steps: begin at a later block");
         }
-        ChainReceipt unsealed = new ChainReceipt(start, steps.get(), descent, claim, Hash.ZERO);
-        ChainReceipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
+        Receipt unsealed = new Receipt(start, steps.get(), descent, claim, Hash.ZERO);
+        Receipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
         int length = StoredForms.encode(receipt).length;
-        return length <= ChainReceipt.MAX_BYTES
+        return length <= Receipt.MAX_BYTES
                 ? new Built.Ready(receipt)
-                : new Built.Impossible("the receipt would have " + length + " bytes, more than "
-                        + ChainReceipt.MAX_BYTES + ": begin at a later block");
+                : new Built.Impossible("the receipt would have " + length + " bytes, more than " + Receipt.MAX_BYTES
+                        + ": begin at a later block");
     }
 
     /**
@@ -125,7 +124,7 @@ public final class ReceiptBuilder {
      */
     public Optional<List<Step>> path(BlockHeader block, EpochStart epoch) {
         return wholePath(block, epoch)
-                .filter(steps -> StoredForms.encode(steps.toArray(Step[]::new)).length <= ChainReceipt.MAX_BYTES);
+                .filter(steps -> StoredForms.encode(steps.toArray(Step[]::new)).length <= Receipt.MAX_BYTES);
     }
 
     /**
@@ -143,8 +142,8 @@ public final class ReceiptBuilder {
                         new ArrayList<>(),
                         new Trust(start.height(), from, start.set(), start.set().hash()),
                         block))
-                .filter(steps -> steps.size() > 1
-                        && StoredForms.encode(steps.toArray(Step[]::new)).length <= ChainReceipt.MAX_BYTES)
+                .filter(steps ->
+                        steps.size() > 1 && StoredForms.encode(steps.toArray(Step[]::new)).length <= Receipt.MAX_BYTES)
                 .orElse(List.of());
     }
 
@@ -157,7 +156,7 @@ public final class ReceiptBuilder {
             return steps(Optional.empty(), block);
         }
         return steps(Optional.empty(), boundary)
-                .filter(steps -> steps.size() < ChainReceipt.MAX_STEPS)
+                .filter(steps -> steps.size() < Receipt.MAX_STEPS)
                 .map(steps ->
                         Stream.concat(steps.stream(), Stream.of(step(block))).toList());
     }
@@ -169,7 +168,7 @@ public final class ReceiptBuilder {
     /** Looks up certificates before headers: most blocks have no certificate, and reading a block is expensive. */
     private Optional<BlockHeader> certifiedFrom(long least) {
         long head = store.head().map(known -> known.block().height().number()).orElse(-1L);
-        for (long number = least; number <= Math.min(head, least + ChainReceipt.MAX_DESCENT); number++) {
+        for (long number = least; number <= Math.min(head, least + Receipt.MAX_DESCENT); number++) {
             Height height = new Height(number);
             Optional<BlockHeader> header = store.finalization(height).isPresent() ? header(height) : Optional.empty();
             if (header.filter(block -> ownFinalization(block).isPresent()).isPresent()) {
@@ -182,7 +181,7 @@ public final class ReceiptBuilder {
     /**
      * The certified headers from the start of trust to the target, with as long strides as possible; empty if too many.
      */
-    private Optional<List<Step>> steps(Optional<ChainReceipt.Checkpoint> start, BlockHeader target) {
+    private Optional<List<Step>> steps(Optional<Receipt.Checkpoint> start, BlockHeader target) {
         List<Step> origin = start.isEmpty() ? store.origin() : List.of();
         for (int i = 0; i < origin.size(); i++) {
             if (origin.get(i).header().equals(target)) {
@@ -203,7 +202,7 @@ public final class ReceiptBuilder {
 
     private Optional<List<Step>> extend(List<Step> steps, Trust start, BlockHeader target) {
         Trust trust = start;
-        while (steps.size() < ChainReceipt.MAX_STEPS) {
+        while (steps.size() < Receipt.MAX_STEPS) {
             Step step = stride(trust, target);
             steps.add(step);
             if (step.header().equals(target)) {

@@ -10,11 +10,11 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
@@ -50,9 +50,9 @@ public final class ReceiptVerifier {
 
     /** Checks the protobuf form of a receipt. */
     public Outcome verify(byte[] bytes, Optional<Pin> pin) {
-        ChainReceipt receipt;
+        Receipt receipt;
         try {
-            receipt = StoredForms.chainReceipt(bytes);
+            receipt = StoredForms.receipt(bytes);
         } catch (IllegalArgumentException e) {
             return new Outcome.Refused(Check.FORM, "this is no receipt: " + e.getMessage());
         }
@@ -60,7 +60,7 @@ public final class ReceiptVerifier {
     }
 
     /** Checks a receipt that was decoded before, from protobuf or JSON. */
-    public Outcome verify(ChainReceipt receipt, Optional<Pin> pin) {
+    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         try {
             checkChain(headers(receipt));
             Trust trust = start(receipt, pin);
@@ -88,7 +88,7 @@ public final class ReceiptVerifier {
     }
 
     /** The length of a valid signature names its scheme. */
-    private List<String> schemes(ChainReceipt receipt) {
+    private List<String> schemes(Receipt receipt) {
         return votes.members().stream()
                 .filter(scheme -> receipt.steps().stream()
                         .flatMap(step -> step.certificate().signatures().stream())
@@ -160,11 +160,11 @@ public final class ReceiptVerifier {
         }
     }
 
-    private Trust start(ChainReceipt receipt, Optional<Pin> pin) throws Refusal {
+    private Trust start(Receipt receipt, Optional<Pin> pin) throws Refusal {
         if (receipt.checkpoint().isEmpty()) {
             return Trust.of(genesis);
         }
-        ChainReceipt.Checkpoint checkpoint = receipt.checkpoint().get();
+        Receipt.Checkpoint checkpoint = receipt.checkpoint().get();
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
         Pin pinned = need(Check.START, pin, begins + ", which nobody has vouched for here");
@@ -225,7 +225,7 @@ public final class ReceiptVerifier {
     }
 
     /** Each header contains the hash of its parent, so the certified header proves all of them. */
-    private static void checkDescent(ChainReceipt receipt) throws Refusal {
+    private static void checkDescent(Receipt receipt) throws Refusal {
         BlockHeader below = receipt.last().header();
         for (int i = receipt.descent().size() - 1; i >= 0; i--) {
             BlockHeader header = receipt.descent().get(i);
@@ -237,7 +237,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void checkPinned(ChainReceipt receipt, Optional<Pin> pin) throws Refusal {
+    private static void checkPinned(Receipt receipt, Optional<Pin> pin) throws Refusal {
         if (pin.isPresent()) {
             require(
                     Check.CHECKPOINT,
@@ -254,17 +254,17 @@ public final class ReceiptVerifier {
         }
     }
 
-    private void checkClaim(ChainReceipt receipt) throws Refusal {
-        if (receipt.claim() instanceof ChainReceipt.Entry entry) {
+    private void checkClaim(Receipt receipt) throws Refusal {
+        if (receipt.claim() instanceof Receipt.Entry entry) {
             check(receipt.proven(), entry);
-        } else if (receipt.claim() instanceof ChainReceipt.Execution execution) {
+        } else if (receipt.claim() instanceof Receipt.Execution execution) {
             check(receipt.proven(), execution);
-        } else if (receipt.claim() instanceof ChainReceipt.Unexecuted unexecuted) {
+        } else if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
             check(receipt.proven(), unexecuted);
         }
     }
 
-    private void check(BlockHeader header, ChainReceipt.Unexecuted unexecuted) throws Refusal {
+    private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws Refusal {
         check(header, unexecuted.entry());
         byte[] told = need(Check.PROOF, unexecuted.entry().value(), "that there is no entry tells nothing");
         List<Hash> sets = need(
@@ -285,7 +285,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private void check(BlockHeader header, ChainReceipt.Entry entry) throws Refusal {
+    private void check(BlockHeader header, Receipt.Entry entry) throws Refusal {
         StateKey key = need(
                 Check.NAME,
                 names.key(entry.kind(), entry.name()),
@@ -306,7 +306,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static void check(BlockHeader header, ChainReceipt.Execution execution) throws Refusal {
+    private static void check(BlockHeader header, Receipt.Execution execution) throws Refusal {
         // The number of leaves is not part of the root, so it is taken from the header.
         MerkleProof path = new MerkleProof(execution.index(), header.transactionCount(), execution.siblings());
         require(
@@ -315,7 +315,7 @@ public final class ReceiptVerifier {
                 "block " + header.height() + " is not shown to have this result of a transaction there");
     }
 
-    static List<BlockHeader> headers(ChainReceipt receipt) {
+    static List<BlockHeader> headers(Receipt receipt) {
         List<BlockHeader> headers = new ArrayList<>();
         receipt.checkpoint().ifPresent(checkpoint -> headers.add(checkpoint.header()));
         Stream.concat(receipt.steps().stream().map(Step::header), receipt.descent().stream())

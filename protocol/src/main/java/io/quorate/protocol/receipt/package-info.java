@@ -1,5 +1,5 @@
 /**
- * Builds and verifies receipts, which anybody can check offline: see {@link io.quorate.protocol.types.ChainReceipt} and
+ * Builds and verifies receipts, which anybody can check offline: see {@link io.quorate.protocol.types.Receipt} and
  * docs/verifying.md.
  *
  * <pre>

@@ -27,10 +27,10 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Proposal;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
@@ -370,7 +370,7 @@ final class ConsensusEffects implements Effects {
             return;
         }
         // The message to the observer must not keep the changed state until the end of the step.
-        List<Receipt> receipts = execution.receipts();
+        List<TransactionResult> receipts = execution.receipts();
         List<Event> events = execution.events();
         outbox.afterwards(() -> observer.finalized(round, block, receipts, events, finalization));
     }

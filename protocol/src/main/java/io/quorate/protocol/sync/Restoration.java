@@ -11,7 +11,7 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.ChainReceipt.Step;
+import io.quorate.protocol.types.Receipt.Step;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,152 +1,141 @@
 package io.quorate.protocol.types;
 
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.merkle.MerkleTree;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
+import io.quorate.crypto.merkle.SparseMerkleProof;
 import java.util.List;
+import java.util.Optional;
 
-/** The result of executing a transaction. Its canonical bytes are a leaf under the block's receipts root. */
-public sealed interface Receipt {
-    /** Estimated memory of a receipt's objects, without the bytes in them. */
-    long FOOTPRINT_BYTES = 128;
+/**
+ * A proof of something the network decided, which anyone with the chain's genesis can verify offline. It holds a claim
+ * with its Merkle proof, the header that the proof leads to, the certificate that finalizes this header, and a chain of
+ * certified headers from genesis to the validator set that signed. Only sizes are checked here: see {@code
+ * protocol.receipt}.
+ *
+ * @param checkpoint a trusted block to start from instead of genesis
+ * @param steps certified headers with their validator sets, earliest first; each is trusted because of the one before.
+ *     The last one finalizes the block of the claim
+ * @param descent the headers from the claim's block up to the parent of the last step's block; empty if the claim is
+ *     proven under the last step's block
+ * @param seal a digest of everything else, to detect damage; it proves nothing
+ */
+public record Receipt(
+        Optional<Checkpoint> checkpoint, List<Step> steps, List<BlockHeader> descent, Claim claim, Hash seal) {
+    /** Maximum length of an encoded receipt, in bytes. */
+    public static final int MAX_BYTES = 4 * 1024 * 1024;
 
-    TransactionId transaction();
+    public static final int MAX_STEPS = 1_024;
 
-    /** All operations were applied. There is a result for each, encoded by the application. */
-    record Ok(TransactionId transaction, List<byte[]> results) implements Receipt {
-        @Override
-        public String toString() {
-            return "Ok[transaction=" + transaction + ", results="
-                    + results.stream().map(HexFormat.of()::formatHex).toList() + "]";
+    /** Maximum number of headers between the claim's block and the certified block. */
+    public static final int MAX_DESCENT = 1_024;
+
+    /** Maximum length of an entry's kind, in bytes of UTF-8. */
+    public static final int MAX_KIND_BYTES = 32;
+
+    /** Maximum length of an entry's name, in bytes of UTF-8. */
+    public static final int MAX_NAME_BYTES = 512;
+
+    /** Maximum number of sets that a transaction is proven missing from. */
+    public static final int MAX_GAPS = 16_384;
+
+    /** Maximum length of an entry's value, and of a transaction's receipt, in bytes. */
+    public static final int MAX_CONTENT_BYTES = 1024 * 1024;
+
+    /**
+     * Copies the lists.
+     *
+     * @throws IllegalArgumentException if one is too long, or there is no step
+     */
+    public Receipt {
+        require(!steps.isEmpty() && steps.size() <= MAX_STEPS, "a receipt has 1 to " + MAX_STEPS + " steps");
+        require(descent.size() <= MAX_DESCENT, "a receipt descends by at most " + MAX_DESCENT + " headers");
+        steps = List.copyOf(steps);
+        descent = List.copyOf(descent);
+    }
+
+    /** A block that is trusted without proof, and the validator set of its epoch. */
+    public record Checkpoint(BlockHeader header, ValidatorSet set) {}
+
+    /** A block, its finalization, and the validator set of its epoch. */
+    public record Step(BlockHeader header, Certificate certificate, ValidatorSet set) {}
+
+    /** What is claimed. */
+    public sealed interface Claim {}
+
+    /**
+     * Claims that an entry of the state has a value, or that there is no entry of this name.
+     *
+     * @param kind the application's name for this type of entry, such as {@code decision}
+     * @param name the entry's name within its kind, such as a decision's topic
+     * @param value the entry's bytes; empty if the claim is that there is no entry
+     */
+    public record Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof) implements Claim {
+        /**
+         * Checks the length of the value.
+         *
+         * @throws IllegalArgumentException if it is too long
+         */
+        public Entry {
+            require(value.map(bytes -> bytes.length).orElse(0) <= MAX_CONTENT_BYTES, "the value is too long");
         }
     }
 
     /**
-     * One operation failed, and nothing was changed. It holds no sentence, so that wording is no part of consensus.
+     * Claims that a transaction was executed, with this receipt.
      *
-     * @param operation the index of the operation, from 0
-     * @param code a stable identifier, such as {@code NOT_OWNER}
-     * @param details typed values, encoded by the application
+     * @param receipt the receipt; its canonical bytes are a leaf under the header's receipts root
+     * @param index the transaction's index in the block
+     * @param siblings the Merkle path, from the leaf's level up; the header states the number of leaves
      */
-    @SuppressWarnings("ArrayRecordComponent") // copied, and compared by content
-    record Failed(TransactionId transaction, int operation, String code, byte[] details) implements Receipt {
-        public Failed {
-            details = details.clone();
+    public record Execution(TransactionResult receipt, int index, List<Hash> siblings) implements Claim {
+        /**
+         * Copies the list.
+         *
+         * @throws IllegalArgumentException if the index is negative
+         */
+        public Execution {
+            require(index >= 0, "an index is not negative");
+            siblings = List.copyOf(siblings);
         }
-
-        @Override
-        public byte[] details() {
-            return details.clone();
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Failed that && Arrays.equals(toBytes(), that.toBytes());
-        }
-
-        @Override
-        public int hashCode() {
-            return Arrays.hashCode(toBytes());
-        }
-
-        @Override
-        public String toString() {
-            return "Failed[transaction=" + transaction + ", operation=" + operation + ", code=" + code + ", details="
-                    + HexFormat.of().formatHex(details) + "]";
-        }
-    }
-
-    /** Estimated memory use, in bytes. For local caches only: no rule may depend on it. */
-    default long footprint() {
-        if (this instanceof Ok ok) {
-            return FOOTPRINT_BYTES
-                    + ok.results().stream()
-                            .mapToLong(result -> FOOTPRINT_BYTES / 4 + result.length)
-                            .sum();
-        }
-        return 2 * FOOTPRINT_BYTES + ((Failed) this).details.length;
-    }
-
-    /** The canonical form: id, then 0 and the results or 1 and the failure, every part length-prefixed, big-endian. */
-    default byte[] toBytes() {
-        if (this instanceof Ok ok) {
-            int size = Hash.SIZE + 1 + Short.BYTES;
-            for (byte[] result : ok.results()) {
-                size += Integer.BYTES + result.length;
-            }
-            ByteBuffer out = ByteBuffer.allocate(size)
-                    .put(transaction().hash().toBytes())
-                    .put((byte) 0)
-                    .putShort((short) ok.results().size());
-            for (byte[] result : ok.results()) {
-                out.putInt(result.length).put(result);
-            }
-            return out.array();
-        }
-        Failed failed = (Failed) this;
-        byte[] code = failed.code().getBytes(StandardCharsets.UTF_8);
-        byte[] details = failed.details;
-        return ByteBuffer.allocate(Hash.SIZE + 1 + 3 * Integer.BYTES + code.length + details.length)
-                .put(transaction().hash().toBytes())
-                .put((byte) 1)
-                .putInt(failed.operation())
-                .putInt(code.length)
-                .put(code)
-                .putInt(details.length)
-                .put(details)
-                .array();
-    }
-
-    /** The Merkle root of a block's receipts, as its header has it. */
-    static Hash root(List<Receipt> receipts) {
-        return MerkleTree.root(receipts.stream().map(Receipt::toBytes).toList());
     }
 
     /**
-     * Reads the canonical form.
+     * Claims that a transaction was not executed, and never will be. The expiry is not proven: a reader who has the
+     * transaction knows its expiry.
      *
-     * @throws IllegalArgumentException if it is malformed
+     * @param entry the entry of the state that records which transactions were executed
+     * @param gaps for each set that the entry names for this expiry, in order, a proof that the id is not in the set
      */
-    static Receipt fromBytes(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        TransactionId transaction = new TransactionId(Hash.of(take(in, Hash.SIZE)));
-        Receipt receipt;
-        byte tag = take(in, 1)[0];
-        if (tag == 0) {
-            int count =
-                    Short.toUnsignedInt(ByteBuffer.wrap(take(in, Short.BYTES)).getShort());
-            List<byte[]> results = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                results.add(take(in, integer(in)));
-            }
-            receipt = new Ok(transaction, List.copyOf(results));
-        } else if (tag == 1) {
-            int operation = integer(in);
-            String code = new String(take(in, integer(in)), StandardCharsets.UTF_8);
-            receipt = new Failed(transaction, operation, code, take(in, integer(in)));
-        } else {
-            throw new IllegalArgumentException("a receipt is tagged 0 or 1, not " + tag);
+    public record Unexecuted(TransactionId id, BlockTime expiry, Entry entry, List<SparseMerkleProof> gaps)
+            implements Claim {
+        /**
+         * Copies the list.
+         *
+         * @throws IllegalArgumentException if it is too long
+         */
+        public Unexecuted {
+            require(gaps.size() <= MAX_GAPS, "there are more than " + MAX_GAPS + " sets");
+            gaps = List.copyOf(gaps);
         }
-        if (in.hasRemaining()) {
-            throw new IllegalArgumentException("a receipt has " + in.remaining() + " bytes left over");
-        }
-        return receipt;
     }
 
-    private static int integer(ByteBuffer in) {
-        return ByteBuffer.wrap(take(in, Integer.BYTES)).getInt();
+    /** The certified block that finalizes the claim's block. */
+    public Step last() {
+        return steps.get(steps.size() - 1);
     }
 
-    private static byte[] take(ByteBuffer in, int length) {
-        if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("a receipt is cut short");
+    /** The header that the claim is proven under. */
+    public BlockHeader proven() {
+        return descent.isEmpty() ? last().header() : descent.get(0);
+    }
+
+    /** A copy with another seal. */
+    public Receipt sealed(Hash other) {
+        return new Receipt(checkpoint, steps, descent, claim, other);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
         }
-        byte[] part = new byte[length];
-        in.get(part);
-        return part;
     }
 }

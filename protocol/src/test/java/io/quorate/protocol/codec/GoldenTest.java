@@ -13,7 +13,6 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
@@ -29,6 +28,7 @@ import io.quorate.protocol.types.Status.VoteHoldings;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -95,15 +95,15 @@ class GoldenTest {
             VOTE, HEADER, MerkleTree.prove(List.of(TRANSACTION.bytes()), 0), TRANSACTION);
     private static final Evidence COLLUSION =
             Evidence.of(FINALIZATION, NULLIFICATION).orElseThrow();
-    private static final List<Receipt> RECEIPTS = List.of(
-            new Receipt.Ok(TRANSACTION.id(), List.of(new byte[] {1, 2}, new byte[0])),
-            new Receipt.Failed(new TransactionId(filled(0x99)), 3, "NOT_OWNER", new byte[] {2}));
+    private static final List<TransactionResult> RECEIPTS = List.of(
+            new TransactionResult.Ok(TRANSACTION.id(), List.of(new byte[] {1, 2}, new byte[0])),
+            new TransactionResult.Failed(new TransactionId(filled(0x99)), 3, "NOT_OWNER", new byte[] {2}));
 
-    private static final ChainReceipt ENTRY_RECEIPT = sealed(new ChainReceipt(
-            Optional.of(new ChainReceipt.Checkpoint(HEADER, SET)),
-            List.of(new ChainReceipt.Step(HEADER, FINALIZATION, SET)),
+    private static final Receipt ENTRY_RECEIPT = sealed(new Receipt(
+            Optional.of(new Receipt.Checkpoint(HEADER, SET)),
+            List.of(new Receipt.Step(HEADER, FINALIZATION, SET)),
             List.of(HEADER),
-            new ChainReceipt.Entry(
+            new Receipt.Entry(
                     "decision",
                     "gr\u00fcn?",
                     Optional.of(new byte[0]),
@@ -111,11 +111,11 @@ class GoldenTest {
                             List.of(Hash.ZERO, filled(0xd1)),
                             Optional.of(new SparseMerkleProof.Leaf(filled(0xd2), filled(0xd3))))),
             Hash.ZERO));
-    private static final ChainReceipt EXECUTION_RECEIPT = sealed(new ChainReceipt(
+    private static final Receipt EXECUTION_RECEIPT = sealed(new Receipt(
             Optional.empty(),
-            List.of(new ChainReceipt.Step(HEADER, FINALIZATION, SET)),
+            List.of(new Receipt.Step(HEADER, FINALIZATION, SET)),
             List.of(),
-            new ChainReceipt.Execution(RECEIPTS.get(1), 0, List.of(filled(0xd4))),
+            new Receipt.Execution(RECEIPTS.get(1), 0, List.of(filled(0xd4))),
             Hash.ZERO));
 
     private static final HistoryAnswer ANSWER = new HistoryAnswer(
@@ -125,7 +125,7 @@ class GoldenTest {
             false,
             List.of(VOTE));
 
-    private static ChainReceipt sealed(ChainReceipt receipt) {
+    private static Receipt sealed(Receipt receipt) {
         return receipt.sealed(StoredForms.seal(receipt));
     }
 
@@ -154,8 +154,8 @@ class GoldenTest {
     void hashedEncodingsAreDecoded() {
         assertThat(BlockHeader.fromBytes(Golden.read("header"))).isEqualTo(HEADER);
         assertThat(Transaction.fromBytes(Golden.read("transaction"))).isEqualTo(TRANSACTION);
-        assertThat(Receipt.fromBytes(Golden.read("receipt-failed"))).isEqualTo(RECEIPTS.get(1));
-        assertThat(Receipt.fromBytes(Golden.read("receipt-ok")).toBytes())
+        assertThat(TransactionResult.fromBytes(Golden.read("receipt-failed"))).isEqualTo(RECEIPTS.get(1));
+        assertThat(TransactionResult.fromBytes(Golden.read("receipt-ok")).toBytes())
                 .isEqualTo(RECEIPTS.get(0).toBytes());
     }
 
@@ -213,8 +213,8 @@ class GoldenTest {
                 new Stored<>("stored-vote", VOTE, StoredForms::encode, StoredForms::vote),
                 new Stored<>("stored-proposal", PROPOSAL, StoredForms::encode, StoredForms::proposal),
                 new Stored<>("stored-validator-set", SET, StoredForms::encode, StoredForms::validatorSet),
-                new Stored<>("receipt-of-entry", ENTRY_RECEIPT, StoredForms::encode, StoredForms::chainReceipt),
-                new Stored<>("receipt-of-execution", EXECUTION_RECEIPT, StoredForms::encode, StoredForms::chainReceipt),
+                new Stored<>("receipt-of-entry", ENTRY_RECEIPT, StoredForms::encode, StoredForms::receipt),
+                new Stored<>("receipt-of-execution", EXECUTION_RECEIPT, StoredForms::encode, StoredForms::receipt),
                 new Stored<>("evidence-conflicting-votes", CONFLICT, StoredForms::encode, StoredForms::evidence),
                 new Stored<>("evidence-invalid-header", INVALID_HEADER, StoredForms::encode, StoredForms::evidence),
                 new Stored<>(

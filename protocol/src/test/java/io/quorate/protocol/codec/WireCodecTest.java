@@ -11,9 +11,9 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +59,8 @@ class WireCodecTest {
     }
 
     private static List<Stored<?>> stored(Samples samples) {
-        List<Receipt> receipts = Stream.generate(samples::receipt).limit(5).toList();
+        List<TransactionResult> receipts =
+                Stream.generate(samples::receipt).limit(5).toList();
         return List.of(
                 new Stored<>("block", samples.block(), StoredForms::encode, StoredForms::block),
                 new Stored<>("certificate", samples.certificate(), StoredForms::encode, StoredForms::certificate),

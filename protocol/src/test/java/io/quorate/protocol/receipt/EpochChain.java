@@ -23,7 +23,6 @@ import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -32,6 +31,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -103,13 +103,13 @@ final class EpochChain {
                         .with("colour", "red")
                         .with("shape", "round")
                 : states.get(height - 1).copy().with("height", "" + height);
-        List<Receipt> results = new ArrayList<>();
+        List<TransactionResult> results = new ArrayList<>();
         for (int i = 0; i < height % 4; i++) {
             TransactionId id = new TransactionId(Sha256.hash(SmallTree.bytes("transaction " + height + "/" + i)));
             results.add(
                     i == 1
-                            ? new Receipt.Failed(id, 0, "NO_SUCH_KEY", new byte[] {0})
-                            : new Receipt.Ok(id, List.of(new byte[] {(byte) i})));
+                            ? new TransactionResult.Failed(id, 0, "NO_SUCH_KEY", new byte[] {0})
+                            : new TransactionResult.Ok(id, List.of(new byte[] {(byte) i})));
         }
         Block block = Block.of(
                 new BlockHeader(
@@ -126,7 +126,8 @@ final class EpochChain {
                         0,
                         0,
                         MerkleTree.root(List.of()),
-                        MerkleTree.root(results.stream().map(Receipt::toBytes).toList()),
+                        MerkleTree.root(
+                                results.stream().map(TransactionResult::toBytes).toList()),
                         state.root(),
                         own.hash(),
                         next.orElse(own).hash()),
@@ -198,28 +199,28 @@ final class EpochChain {
     }
 
     /** The claim that an entry has its value after the block at a height, with the proof. */
-    ChainReceipt.Entry claim(long height, String name) {
-        return new ChainReceipt.Entry(
+    Receipt.Entry claim(long height, String name) {
+        return new Receipt.Entry(
                 "entry", name, tree(height).value(name), tree(height).prove(name));
     }
 
-    ChainReceipt entry(long height, String name) {
+    Receipt entry(long height, String name) {
         return built(height, claim(height, name), Optional.empty());
     }
 
-    ChainReceipt execution(long height, int index) {
+    Receipt execution(long height, int index) {
         ReceiptBuilder.Executed executed = ReceiptBuilder.claim(store, new Location(new Height(height), index))
                 .orElseThrow();
         return built(executed.height().number(), executed.claim(), Optional.empty());
     }
 
-    ChainReceipt built(long height, ChainReceipt.Claim claim, Optional<Height> checkpoint) {
+    Receipt built(long height, Receipt.Claim claim, Optional<Height> checkpoint) {
         return ((ReceiptBuilder.Built.Ready)
                         new ReceiptBuilder(store, genesis).build(new Height(height), claim, checkpoint))
                 .receipt();
     }
 
-    static ChainReceipt sealed(ChainReceipt receipt) {
+    static Receipt sealed(Receipt receipt) {
         return receipt.sealed(StoredForms.seal(receipt));
     }
 }

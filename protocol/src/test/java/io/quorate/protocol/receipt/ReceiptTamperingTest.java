@@ -3,8 +3,8 @@ package io.quorate.protocol.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.codec.StoredForms;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
@@ -28,7 +28,7 @@ class ReceiptTamperingTest {
     }
 
     /** Flips each bit of a receipt, and counts how often each check refused the result. */
-    private static Map<Check, Integer> eachBitFlipped(ChainReceipt receipt, Optional<Pin> pin) {
+    private static Map<Check, Integer> eachBitFlipped(Receipt receipt, Optional<Pin> pin) {
         byte[] bytes = StoredForms.encode(receipt);
         assertThat(VERIFIER.verify(bytes, pin)).isInstanceOf(Outcome.Proven.class);
         Map<Check, Integer> refusals = new EnumMap<>(Check.class);
@@ -67,7 +67,7 @@ class ReceiptTamperingTest {
     @Test
     void everyFlippedBitOfAReceiptThatBeginsAtAPinnedBlockIsRefused() {
         Height start = new Height(4);
-        ChainReceipt receipt = CHAIN.built(9, CHAIN.claim(9, "shape"), Optional.of(start));
+        Receipt receipt = CHAIN.built(9, CHAIN.claim(9, "shape"), Optional.of(start));
 
         eachBitFlipped(receipt, Optional.of(new Pin(start, CHAIN.header(4).id())));
     }
@@ -75,16 +75,15 @@ class ReceiptTamperingTest {
     /** Anybody can recompute the seal, so whatever is accepted must be true. */
     @Test
     void aFlippedBitWithARecomputedSealProvesNothingFalse() {
-        for (ChainReceipt receipt :
-                new ChainReceipt[] {CHAIN.entry(5, "colour"), CHAIN.entry(4, "q"), CHAIN.execution(7, 1)}) {
+        for (Receipt receipt : new Receipt[] {CHAIN.entry(5, "colour"), CHAIN.entry(4, "q"), CHAIN.execution(7, 1)}) {
             byte[] bytes = StoredForms.encode(receipt);
             for (int bit = 0; bit < 8 * bytes.length; bit++) {
-                Optional<ChainReceipt> changed = read(flipped(bytes, bit));
+                Optional<Receipt> changed = read(flipped(bytes, bit));
                 if (changed.isPresent() && !StoredForms.seal(changed.get()).equals(receipt.seal())) {
                     Outcome outcome = VERIFIER.verify(EpochChain.sealed(changed.get()), Optional.empty());
                     if (outcome instanceof Outcome.Proven proven) {
                         // An empty subtree proves the absence of every key whose path leads there.
-                        ChainReceipt.Entry entry = (ChainReceipt.Entry) proven.claim();
+                        Receipt.Entry entry = (Receipt.Entry) proven.claim();
                         assertThat(entry.value()).as("bit %d", bit).isEmpty();
                         assertThat(CHAIN.tree(proven.under().height().number()).has(entry.name()))
                                 .isFalse();
@@ -94,9 +93,9 @@ class ReceiptTamperingTest {
         }
     }
 
-    private static Optional<ChainReceipt> read(byte[] bytes) {
+    private static Optional<Receipt> read(byte[] bytes) {
         try {
-            return Optional.of(StoredForms.chainReceipt(bytes));
+            return Optional.of(StoredForms.receipt(bytes));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

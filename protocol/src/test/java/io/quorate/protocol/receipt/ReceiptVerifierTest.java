@@ -16,14 +16,14 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.ChainReceipt;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -52,11 +52,11 @@ class ReceiptVerifierTest {
     private static final ReceiptVerifier VERIFIER = CHAIN.verifier();
     private static final Optional<Pin> NO_PIN = Optional.empty();
 
-    private static Outcome verify(ChainReceipt receipt) {
+    private static Outcome verify(Receipt receipt) {
         return VERIFIER.verify(StoredForms.encode(receipt), NO_PIN);
     }
 
-    private static Outcome.Proven proven(ChainReceipt receipt, Optional<Pin> pin) {
+    private static Outcome.Proven proven(Receipt receipt, Optional<Pin> pin) {
         Outcome outcome = VERIFIER.verify(StoredForms.encode(receipt), pin);
         assertThat(outcome).isInstanceOf(Outcome.Proven.class);
         return (Outcome.Proven) outcome;
@@ -66,7 +66,7 @@ class ReceiptVerifierTest {
         return new Pin(new Height(height), CHAIN.header(height).id());
     }
 
-    private static void refused(ChainReceipt forged, Check check) {
+    private static void refused(Receipt forged, Check check) {
         refused(VERIFIER.verify(EpochChain.sealed(forged), NO_PIN), check);
     }
 
@@ -86,7 +86,7 @@ class ReceiptVerifierTest {
             byte[] value = SmallTree.bytes("" + height);
             Outcome.Proven proven = proven(CHAIN.entry(height, "height"), NO_PIN);
 
-            assertThat(((ChainReceipt.Entry) proven.claim()).value())
+            assertThat(((Receipt.Entry) proven.claim()).value())
                     .hasValueSatisfying(bytes -> assertThat(bytes).isEqualTo(value));
             assertThat(proven.under()).isEqualTo(CHAIN.header(height));
             assertThat(proven.pinned()).isFalse();
@@ -98,19 +98,19 @@ class ReceiptVerifierTest {
         for (int i = 0; i < 50; i++) {
             Outcome.Proven proven = proven(CHAIN.entry(5, "nothing " + i), NO_PIN);
 
-            assertThat(((ChainReceipt.Entry) proven.claim()).value()).isEmpty();
+            assertThat(((Receipt.Entry) proven.claim()).value()).isEmpty();
         }
     }
 
     @Test
     void aTransactionIsProvenWithItsResult() {
         for (long height = 1; height <= CHAIN.top(); height++) {
-            List<Receipt> receipts = CHAIN.store.receipts(new Height(height)).orElseThrow();
+            List<TransactionResult> receipts =
+                    CHAIN.store.receipts(new Height(height)).orElseThrow();
             for (int i = 0; i < receipts.size(); i++) {
-                ChainReceipt.Claim claim =
-                        proven(CHAIN.execution(height, i), NO_PIN).claim();
+                Receipt.Claim claim = proven(CHAIN.execution(height, i), NO_PIN).claim();
 
-                assertThat(((ChainReceipt.Execution) claim).receipt().toBytes())
+                assertThat(((Receipt.Execution) claim).receipt().toBytes())
                         .isEqualTo(receipts.get(i).toBytes());
             }
         }
@@ -120,7 +120,7 @@ class ReceiptVerifierTest {
 
     @Test
     void aBlockWithoutACertificateIsProvenThroughTheNextCertifiedBlock() {
-        ChainReceipt receipt = CHAIN.entry(2, "height");
+        Receipt receipt = CHAIN.entry(2, "height");
 
         Outcome.Proven proven = proven(receipt, NO_PIN);
 
@@ -137,7 +137,7 @@ class ReceiptVerifierTest {
         }
         EpochChain chain = new EpochChain(members);
 
-        ChainReceipt receipt = chain.entry(chain.top(), "height");
+        Receipt receipt = chain.entry(chain.top(), "height");
 
         assertThat(receipt.steps()).hasSize(1);
         assertThat(chain.verifier().verify(receipt, NO_PIN)).isInstanceOf(Outcome.Proven.class);
@@ -145,7 +145,7 @@ class ReceiptVerifierTest {
 
     @Test
     void moreStepsAreNeededIfNoQuorumOfTheSetRemains() {
-        ChainReceipt receipt = CHAIN.entry(CHAIN.top(), "height");
+        Receipt receipt = CHAIN.entry(CHAIN.top(), "height");
 
         assertThat(receipt.steps()).hasSizeBetween(3, 6);
         assertThat(proven(receipt, NO_PIN).steps()).isEqualTo(receipt.steps().size());
@@ -155,11 +155,11 @@ class ReceiptVerifierTest {
     void anEntirelyNewSetIsTrustedBecauseThePreviousEpochNamedIt() {
         EpochChain chain = new EpochChain(new int[] {0, 1, 2}, new int[] {3, 4, 5, 6}, new int[] {7, 8});
 
-        ChainReceipt receipt = chain.entry(chain.top(), "height");
+        Receipt receipt = chain.entry(chain.top(), "height");
 
         assertThat(receipt.steps()).hasSize(3);
         assertThat(chain.verifier().verify(receipt, NO_PIN)).isInstanceOf(Outcome.Proven.class);
-        ChainReceipt gap = new ChainReceipt(
+        Receipt gap = new Receipt(
                 Optional.empty(),
                 List.of(receipt.steps().get(0), receipt.last()),
                 List.of(),
@@ -174,7 +174,7 @@ class ReceiptVerifierTest {
     void aReceiptMayStartAtAPinnedBlock() {
         for (long start = 1; start < CHAIN.top(); start++) {
             long height = CHAIN.top();
-            ChainReceipt receipt = CHAIN.built(height, CHAIN.claim(height, "colour"), Optional.of(new Height(start)));
+            Receipt receipt = CHAIN.built(height, CHAIN.claim(height, "colour"), Optional.of(new Height(start)));
 
             assertThat(proven(receipt, Optional.of(pin(start))).pinned())
                     .as("from %d", start)
@@ -189,7 +189,7 @@ class ReceiptVerifierTest {
 
     @Test
     void aPinnedBlockMayBeAnyBlockOfTheReceipt() {
-        ChainReceipt receipt = CHAIN.entry(CHAIN.top() - 1, "colour");
+        Receipt receipt = CHAIN.entry(CHAIN.top() - 1, "colour");
         List<Long> shown = new ArrayList<>();
         receipt.steps().forEach(step -> shown.add(step.header().height().number()));
         receipt.descent().forEach(header -> shown.add(header.height().number()));
@@ -207,7 +207,7 @@ class ReceiptVerifierTest {
     @Test
     void aClaimMayLieBelowThePinnedBlock() {
         for (long above = 4; above <= 9; above++) {
-            ChainReceipt receipt = CHAIN.built(4, CHAIN.claim(4, "colour"), Optional.of(new Height(above)));
+            Receipt receipt = CHAIN.built(4, CHAIN.claim(4, "colour"), Optional.of(new Height(above)));
 
             assertThat(proven(receipt, Optional.of(pin(above))).under()).isEqualTo(CHAIN.header(4));
         }
@@ -215,9 +215,9 @@ class ReceiptVerifierTest {
 
     @Test
     void aCheckpointWithAnotherSetIsRefused() {
-        ChainReceipt receipt = CHAIN.built(9, CHAIN.claim(9, "colour"), Optional.of(new Height(4)));
-        ChainReceipt forged = new ChainReceipt(
-                Optional.of(new ChainReceipt.Checkpoint(CHAIN.header(4), EpochChain.set(5, 6, 7, 8))),
+        Receipt receipt = CHAIN.built(9, CHAIN.claim(9, "colour"), Optional.of(new Height(4)));
+        Receipt forged = new Receipt(
+                Optional.of(new Receipt.Checkpoint(CHAIN.header(4), EpochChain.set(5, 6, 7, 8))),
                 receipt.steps(),
                 receipt.descent(),
                 receipt.claim(),
@@ -229,7 +229,7 @@ class ReceiptVerifierTest {
     @Test
     void impossibleReceiptsAreReported() {
         ReceiptBuilder builder = new ReceiptBuilder(CHAIN.store, CHAIN.genesis);
-        ChainReceipt.Claim claim = CHAIN.claim(1, "colour");
+        Receipt.Claim claim = CHAIN.claim(1, "colour");
 
         assertThat(builder.build(new Height(CHAIN.top() + 1), claim, Optional.empty()))
                 .isInstanceOf(ReceiptBuilder.Built.NotCertified.class);
@@ -246,7 +246,7 @@ class ReceiptVerifierTest {
         Certificate whole = CHAIN.store.finalization(block.height()).orElseThrow();
         BitSet signers = new BitSet();
         signers.set(0, 1024);
-        Signature longest = Signature.of(new byte[ChainReceipt.MAX_BYTES / 1024]);
+        Signature longest = Signature.of(new byte[Receipt.MAX_BYTES / 1024]);
         Certificate longer =
                 new Certificate(whole.subject(), Signers.of(1024, signers), Collections.nCopies(1024, longest));
         BlockStore store = (BlockStore) Proxy.newProxyInstance(
@@ -273,23 +273,23 @@ class ReceiptVerifierTest {
 
     // ---- refused receipts, check by check
 
-    private static ChainReceipt with(ChainReceipt receipt, Step last) {
+    private static Receipt with(Receipt receipt, Step last) {
         List<Step> steps = new ArrayList<>(receipt.steps());
         steps.set(steps.size() - 1, last);
-        return new ChainReceipt(receipt.checkpoint(), steps, receipt.descent(), receipt.claim(), Hash.ZERO);
+        return new Receipt(receipt.checkpoint(), steps, receipt.descent(), receipt.claim(), Hash.ZERO);
     }
 
-    private static ChainReceipt with(ChainReceipt receipt, ChainReceipt.Claim claim) {
-        return new ChainReceipt(receipt.checkpoint(), receipt.steps(), receipt.descent(), claim, Hash.ZERO);
+    private static Receipt with(Receipt receipt, Receipt.Claim claim) {
+        return new Receipt(receipt.checkpoint(), receipt.steps(), receipt.descent(), claim, Hash.ZERO);
     }
 
-    private static ChainReceipt with(ChainReceipt receipt, Certificate certificate) {
+    private static Receipt with(Receipt receipt, Certificate certificate) {
         return with(
                 receipt,
                 new Step(receipt.last().header(), certificate, receipt.last().set()));
     }
 
-    private static ChainReceipt with(ChainReceipt receipt, ValidatorSet set) {
+    private static Receipt with(Receipt receipt, ValidatorSet set) {
         return with(receipt, new Step(receipt.last().header(), receipt.last().certificate(), set));
     }
 
@@ -313,14 +313,14 @@ class ReceiptVerifierTest {
                 set.hash());
     }
 
-    private static ChainReceipt madeUp(Epoch epoch, ValidatorSet own, ValidatorSet signing) {
+    private static Receipt madeUp(Epoch epoch, ValidatorSet own, ValidatorSet signing) {
         BlockHeader header = madeUp(CHAIN.header(4), epoch, own);
         SmallTree tree = new SmallTree().with("colour", "blue");
-        return new ChainReceipt(
+        return new Receipt(
                 Optional.empty(),
                 List.of(new Step(header, CHAIN.finalization(header, signing), own)),
                 List.of(),
-                new ChainReceipt.Entry("entry", "colour", tree.value("colour"), tree.prove("colour")),
+                new Receipt.Entry("entry", "colour", tree.value("colour"), tree.prove("colour")),
                 Hash.ZERO);
     }
 
@@ -329,7 +329,7 @@ class ReceiptVerifierTest {
         BlockHeader pinned = CHAIN.header(CHAIN.top() - 1);
         ValidatorSet founders = EpochChain.set(0, 1, 2, 3);
         BlockHeader child = madeUp(CHAIN.header(CHAIN.top()), new Epoch(1), founders);
-        ChainReceipt forged = EpochChain.sealed(new ChainReceipt(
+        Receipt forged = EpochChain.sealed(new Receipt(
                 Optional.empty(),
                 List.of(new Step(child, CHAIN.finalization(child, founders), founders)),
                 List.of(pinned),
@@ -340,7 +340,7 @@ class ReceiptVerifierTest {
         refused(VERIFIER.verify(forged, Optional.of(Pin.of(pinned))), Check.CHECKPOINT);
     }
 
-    private static final ChainReceipt HONEST = CHAIN.entry(4, "colour");
+    private static final Receipt HONEST = CHAIN.entry(4, "colour");
 
     @Test
     void aReceiptOfAnotherChainOrVersionIsRefused() {
@@ -392,9 +392,9 @@ class ReceiptVerifierTest {
     @Test
     void stepsWithoutAscendingHeightsAreRefused() {
         for (long back : List.of(1L, 3L, 4L)) {
-            ChainReceipt earlier = CHAIN.entry(back, "colour");
+            Receipt earlier = CHAIN.entry(back, "colour");
             refused(
-                    new ChainReceipt(
+                    new Receipt(
                             Optional.empty(),
                             List.of(HONEST.last(), earlier.last()),
                             List.of(),
@@ -477,7 +477,7 @@ class ReceiptVerifierTest {
 
     @Test
     void signaturesOfOtherValidatorsAreRefused() {
-        ChainReceipt receipt = CHAIN.entry(1, "colour");
+        Receipt receipt = CHAIN.entry(1, "colour");
         Certificate certificate = receipt.last().certificate();
         List<Signature> repeated =
                 Collections.nCopies(3, certificate.signatures().get(0));
@@ -538,7 +538,7 @@ class ReceiptVerifierTest {
         trivial[0] = 1;
         List<Signature> signatures = new ArrayList<>(Collections.nCopies(5, Signature.of(trivial)));
         Subject subject = Subject.finalize(new Round(header.epoch(), new View(1)), View.ZERO, header.id());
-        ChainReceipt forged = madeUp(new Epoch(3), set, CHAIN.genesis.validators());
+        Receipt forged = madeUp(new Epoch(3), set, CHAIN.genesis.validators());
 
         refused(with(forged, new Step(header, new Certificate(subject, all, signatures), set)), Check.SIGNATURES);
         signatures.set(
@@ -549,10 +549,10 @@ class ReceiptVerifierTest {
 
     @Test
     void unlinkedHeadersAreRefused() {
-        ChainReceipt honest = CHAIN.entry(2, "colour");
+        Receipt honest = CHAIN.entry(2, "colour");
         for (long other : List.of(1L, 3L, 5L)) {
             refused(
-                    new ChainReceipt(
+                    new Receipt(
                             Optional.empty(),
                             honest.steps(),
                             List.of(CHAIN.header(other)),
@@ -561,7 +561,7 @@ class ReceiptVerifierTest {
                     Check.DESCENT);
         }
         refused(
-                new ChainReceipt(
+                new Receipt(
                         Optional.empty(),
                         honest.steps(),
                         List.of(CHAIN.header(1), CHAIN.header(1), CHAIN.header(2)),
@@ -572,29 +572,27 @@ class ReceiptVerifierTest {
 
     @Test
     void aNameThatTheApplicationDoesNotKnowIsRefused() {
-        ChainReceipt.Entry entry = (ChainReceipt.Entry) HONEST.claim();
+        Receipt.Entry entry = (Receipt.Entry) HONEST.claim();
 
-        refused(
-                with(HONEST, new ChainReceipt.Entry("account", entry.name(), entry.value(), entry.proof())),
-                Check.NAME);
-        refused(with(HONEST, new ChainReceipt.Entry("entry", "", entry.value(), entry.proof())), Check.NAME);
+        refused(with(HONEST, new Receipt.Entry("account", entry.name(), entry.value(), entry.proof())), Check.NAME);
+        refused(with(HONEST, new Receipt.Entry("entry", "", entry.value(), entry.proof())), Check.NAME);
     }
 
     @Test
     void falseEntriesAreRefused() {
-        ChainReceipt.Entry entry = (ChainReceipt.Entry) HONEST.claim();
+        Receipt.Entry entry = (Receipt.Entry) HONEST.claim();
         Optional<byte[]> other = Optional.of(SmallTree.bytes("blue"));
 
-        refused(with(HONEST, new ChainReceipt.Entry("entry", "colour", other, entry.proof())), Check.PROOF);
+        refused(with(HONEST, new Receipt.Entry("entry", "colour", other, entry.proof())), Check.PROOF);
         refused(
-                with(HONEST, new ChainReceipt.Entry("entry", "colour", Optional.of(new byte[0]), entry.proof())),
+                with(HONEST, new Receipt.Entry("entry", "colour", Optional.of(new byte[0]), entry.proof())),
                 Check.PROOF);
-        refused(with(HONEST, new ChainReceipt.Entry("entry", "shape", entry.value(), entry.proof())), Check.PROOF);
-        refused(with(HONEST, new ChainReceipt.Entry("entry", "colour", Optional.empty(), entry.proof())), Check.PROOF);
+        refused(with(HONEST, new Receipt.Entry("entry", "shape", entry.value(), entry.proof())), Check.PROOF);
+        refused(with(HONEST, new Receipt.Entry("entry", "colour", Optional.empty(), entry.proof())), Check.PROOF);
         refused(
                 with(
                         HONEST,
-                        new ChainReceipt.Entry(
+                        new Receipt.Entry(
                                 "entry",
                                 "colour",
                                 Optional.empty(),
@@ -603,14 +601,14 @@ class ReceiptVerifierTest {
         // An exclusion proof of an absent key, used for a key that exists.
         for (String absent : List.of("a", "b", "c", "d", "e", "f")) {
             SparseMerkleProof proof = CHAIN.tree(4).prove(absent);
-            refused(with(HONEST, new ChainReceipt.Entry("entry", "colour", Optional.empty(), proof)), Check.PROOF);
-            refused(with(HONEST, new ChainReceipt.Entry("entry", absent, other, proof)), Check.PROOF);
+            refused(with(HONEST, new Receipt.Entry("entry", "colour", Optional.empty(), proof)), Check.PROOF);
+            refused(with(HONEST, new Receipt.Entry("entry", absent, other, proof)), Check.PROOF);
         }
     }
 
     @Test
     void entriesAreProvenInTheStateAfterTheBlock() {
-        ChainReceipt.Entry before = CHAIN.claim(3, "height");
+        Receipt.Entry before = CHAIN.claim(3, "height");
 
         refused(with(HONEST, before), Check.PROOF);
         assertThat(verify(CHAIN.entry(4, "height"))).isInstanceOf(Outcome.Proven.class);
@@ -618,16 +616,15 @@ class ReceiptVerifierTest {
 
     @Test
     void aReceiptOfAnotherTransactionOrIndexIsRefused() {
-        ChainReceipt receipt = CHAIN.execution(3, 0);
-        ChainReceipt.Execution first = (ChainReceipt.Execution) receipt.claim();
-        ChainReceipt.Execution second =
-                (ChainReceipt.Execution) CHAIN.execution(3, 1).claim();
+        Receipt receipt = CHAIN.execution(3, 0);
+        Receipt.Execution first = (Receipt.Execution) receipt.claim();
+        Receipt.Execution second = (Receipt.Execution) CHAIN.execution(3, 1).claim();
 
-        refused(with(receipt, new ChainReceipt.Execution(second.receipt(), 0, first.siblings())), Check.PROOF);
+        refused(with(receipt, new Receipt.Execution(second.receipt(), 0, first.siblings())), Check.PROOF);
         for (int index : new int[] {1, 2, 3, 4, 1 << 30}) {
-            refused(with(receipt, new ChainReceipt.Execution(first.receipt(), index, first.siblings())), Check.PROOF);
+            refused(with(receipt, new Receipt.Execution(first.receipt(), index, first.siblings())), Check.PROOF);
         }
-        refused(with(receipt, new ChainReceipt.Execution(first.receipt(), 0, List.of())), Check.PROOF);
+        refused(with(receipt, new Receipt.Execution(first.receipt(), 0, List.of())), Check.PROOF);
         // A block without transactions has no results.
         refused(with(HONEST, first), Check.PROOF);
     }
@@ -639,10 +636,10 @@ class ReceiptVerifierTest {
 
     @Test
     void receiptsWithTooManyStepsOrBytesAreRefused() {
-        List<Step> many = Collections.nCopies(ChainReceipt.MAX_STEPS + 1, HONEST.last());
-        assertThatThrownBy(() -> new ChainReceipt(Optional.empty(), many, List.of(), HONEST.claim(), Hash.ZERO))
+        List<Step> many = Collections.nCopies(Receipt.MAX_STEPS + 1, HONEST.last());
+        assertThatThrownBy(() -> new Receipt(Optional.empty(), many, List.of(), HONEST.claim(), Hash.ZERO))
                 .isInstanceOf(IllegalArgumentException.class);
-        refused(VERIFIER.verify(new byte[ChainReceipt.MAX_BYTES + 1], NO_PIN), Check.FORM);
+        refused(VERIFIER.verify(new byte[Receipt.MAX_BYTES + 1], NO_PIN), Check.FORM);
     }
 
     @Test
@@ -652,12 +649,11 @@ class ReceiptVerifierTest {
         BlockHeader header = madeUp(CHAIN.header(4), new Epoch(3), strangers);
         Certificate bad =
                 new Certificate(Subject.notarize(Round.of(9, 9), View.ZERO, header.id()), Signers.none(7), List.of());
-        ChainReceipt wrong = new ChainReceipt(
+        Receipt wrong = new Receipt(
                 Optional.empty(),
                 List.of(new Step(header, bad, EpochChain.set(1))),
                 List.of(),
-                new ChainReceipt.Entry(
-                        "none", "none", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty())),
+                new Receipt.Entry("none", "none", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty())),
                 Hash.ZERO);
         refused(VERIFIER.verify(wrong, Optional.of(pin(1))), Check.CERTIFICATE);
         assertThat(Stream.of(Check.values()).map(Check::id))

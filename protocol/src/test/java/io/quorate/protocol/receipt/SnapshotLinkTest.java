@@ -3,9 +3,9 @@ package io.quorate.protocol.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.types.ChainReceipt.Step;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;

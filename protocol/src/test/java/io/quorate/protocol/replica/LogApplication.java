@@ -12,9 +12,9 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ class LogApplication implements Application {
         }
         Hash root = Hash.of(parent.get(ROOT).orElseThrow());
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
-        List<Receipt> receipts = new ArrayList<>();
+        List<TransactionResult> receipts = new ArrayList<>();
         for (Transaction transaction : transactions) {
             Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
             if (refusal.isPresent() || changes.containsKey(seen(transaction.id()))) {
@@ -75,7 +75,7 @@ class LogApplication implements Application {
                 }
             }
             root = Sha256.hash(root.toBytes(), transaction.id().hash().toBytes());
-            receipts.add(new Receipt.Ok(transaction.id(), List.of()));
+            receipts.add(new TransactionResult.Ok(transaction.id(), List.of()));
         }
         return execution(root, changes, receipts, next(context));
     }
@@ -88,7 +88,10 @@ class LogApplication implements Application {
     }
 
     private static Execution execution(
-            Hash root, SortedMap<StateKey, Optional<byte[]>> changes, List<Receipt> receipts, ValidatorSet next) {
+            Hash root,
+            SortedMap<StateKey, Optional<byte[]>> changes,
+            List<TransactionResult> receipts,
+            ValidatorSet next) {
         changes.put(ROOT, Optional.of(root.toBytes()));
         return new Execution(root, new StateChanges(changes), receipts, List.of(), next, 0);
     }

@@ -11,7 +11,7 @@ class ReceiptTest {
     void toStringShowsResultsInHexadecimal() {
         TransactionId transaction = new TransactionId(Sha256.hash(new byte[0]));
 
-        assertThat(new Receipt.Ok(transaction, List.of(new byte[] {1, (byte) 0xff}, new byte[0])))
+        assertThat(new TransactionResult.Ok(transaction, List.of(new byte[] {1, (byte) 0xff}, new byte[0])))
                 .hasToString("Ok[transaction=" + transaction + ", results=[01ff, ]]");
     }
 }

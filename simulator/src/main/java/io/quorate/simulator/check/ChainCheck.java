@@ -4,9 +4,9 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ final class ChainCheck {
     /** Transactions that nodes create themselves, without a client. */
     private final Predicate<Transaction> createdByNode;
 
-    private record Finalized(Block block, List<Receipt> receipts) {}
+    private record Finalized(Block block, List<TransactionResult> receipts) {}
 
     ChainCheck(Genesis genesis, Predicate<Transaction> wellSigned, Predicate<Transaction> createdByNode) {
         this.epochCheck = new EpochCheck(genesis);
@@ -45,7 +45,7 @@ final class ChainCheck {
     }
 
     /** A node finalized a block: the next of the chain, or one that others have finalized before. */
-    void finalized(int node, Block block, List<Receipt> results, boolean agreementLost) {
+    void finalized(int node, Block block, List<TransactionResult> results, boolean agreementLost) {
         if (block.height().number() > chain.size()) {
             extend(block, results, agreementLost);
             return;
@@ -65,7 +65,7 @@ final class ChainCheck {
         }
     }
 
-    private static boolean sameBytes(List<Receipt> some, List<Receipt> others) {
+    private static boolean sameBytes(List<TransactionResult> some, List<TransactionResult> others) {
         if (some.size() != others.size()) {
             return false;
         }
@@ -78,7 +78,7 @@ final class ChainCheck {
     }
 
     /** The next block of the chain is final. */
-    void extend(Block block, List<Receipt> results, boolean agreementLost) {
+    void extend(Block block, List<TransactionResult> results, boolean agreementLost) {
         if (!chain.isEmpty()) {
             Block parent = chain.get(chain.size() - 1).block();
             if (!block.header().parent().equals(parent.id())

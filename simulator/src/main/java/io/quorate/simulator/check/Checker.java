@@ -13,11 +13,11 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Misbehaviour;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
@@ -332,7 +332,7 @@ public final class Checker {
     }
 
     /** A node reported a finalized block to its clients. */
-    public void finalized(int node, Block block, List<Receipt> results) {
+    public void finalized(int node, Block block, List<TransactionResult> results) {
         Height told = nodes.get(node).told;
         if (!block.height().equals(told.next())) {
             throw new Violation(Invariant.MONOTONE, "node " + node + " finalized " + block + " after height " + told);
@@ -342,7 +342,7 @@ public final class Checker {
     }
 
     /** A node starts with a block that was committed but never reported: the next of the chain. */
-    public void kept(Block block, List<Receipt> results) {
+    public void kept(Block block, List<TransactionResult> results) {
         chain.extend(block, results, agreementLost);
     }
 

@@ -7,8 +7,8 @@ import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,9 +38,9 @@ final class VoteCountCheck {
     }
 
     /** Takes the next block of the chain with its receipts. */
-    void add(Block block, List<Receipt> receipts) {
+    void add(Block block, List<TransactionResult> receipts) {
         for (int i = 0; i < receipts.size(); i++) {
-            if (receipts.get(i) instanceof Receipt.Ok ok) {
+            if (receipts.get(i) instanceof TransactionResult.Ok ok) {
                 Transaction transaction = block.transactions().get(i);
                 for (int part = 0; part < ok.results().size(); part++) {
                     add(

@@ -1,19 +1,19 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -262,7 +262,7 @@ final class Clients {
         }
     }
 
-    void finalized(SimulatedNode node, Block block, List<Receipt> receipts) {
+    void finalized(SimulatedNode node, Block block, List<TransactionResult> receipts) {
         storeReader.finalized(block.height());
         if (!block.transactions().isEmpty()) {
             storeClients.forEach(client -> client.finalized(node, receipts));

@@ -10,12 +10,12 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -85,7 +85,7 @@ final class DamageableStore implements BlockStore {
     }
 
     @Override
-    public Optional<List<Receipt>> receipts(Height height) {
+    public Optional<List<TransactionResult>> receipts(Height height) {
         return store.receipts(height);
     }
 
@@ -120,7 +120,7 @@ final class DamageableStore implements BlockStore {
     }
 
     @Override
-    public List<ChainReceipt.Step> origin() {
+    public List<Receipt.Step> origin() {
         return store.origin();
     }
 

@@ -1,6 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.state.TreePages;
+import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.checkpoint.CheckpointWriter;
 import io.quorate.protocol.checkpoint.StateDisk;
 import io.quorate.protocol.checkpoint.StateRecovery;

@@ -1,13 +1,13 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.check.KeyValueHistory.Expected;
@@ -121,11 +121,11 @@ final class StoreClient {
         }
     }
 
-    void finalized(SimulatedNode node, List<Receipt> receipts) {
+    void finalized(SimulatedNode node, List<TransactionResult> receipts) {
         if (pending.isEmpty() || pending.get().at() != node) {
             return;
         }
-        for (Receipt receipt : receipts) {
+        for (TransactionResult receipt : receipts) {
             if (receipt.transaction().equals(pending.get().transaction())) {
                 pending.get().call().answer(told(receipt), world.queue().now());
                 pending = Optional.empty();
@@ -135,12 +135,12 @@ final class StoreClient {
         }
     }
 
-    private static Told told(Receipt receipt) {
-        if (receipt instanceof Receipt.Ok ok) {
+    private static Told told(TransactionResult receipt) {
+        if (receipt instanceof TransactionResult.Ok ok) {
             Result result = Result.decode(ok.results().get(0));
             return result instanceof Result.Put put && put.created() ? Told.CREATED : Told.DONE;
         }
-        String code = ((Receipt.Failed) receipt).code();
+        String code = ((TransactionResult.Failed) receipt).code();
         if (code.equals(FailureCode.VALUE_MISMATCH.name())) {
             return Told.MISMATCH;
         }

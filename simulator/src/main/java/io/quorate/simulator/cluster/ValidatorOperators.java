@@ -1,11 +1,11 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.KeyProofs;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.validators.ValidatorAccount;
-import io.quorate.ledger.validators.ValidatorStatus;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import java.util.Optional;

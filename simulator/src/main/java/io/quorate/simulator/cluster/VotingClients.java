@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Commitment;
 import io.quorate.ledger.Operation;
@@ -8,7 +9,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.time.SeededRandom;

@@ -3,6 +3,7 @@ package io.quorate.simulator.check;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -12,7 +13,6 @@ import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -20,8 +20,8 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import java.util.List;
@@ -67,7 +67,7 @@ class VoteCountCheckTest {
                 ROOT);
         voteCountCheck.add(
                 Block.of(header, List.of(transaction)),
-                List.of(new Receipt.Ok(transaction.id(), List.of(result.encode()))));
+                List.of(new TransactionResult.Ok(transaction.id(), List.of(result.encode()))));
     }
 
     private static Operation cast(String instance, String value) {

@@ -21,9 +21,9 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.check.Checker;
@@ -292,7 +292,7 @@ final class ExplorerReplica implements Network, Observer {
     public void finalized(
             Round round,
             Block block,
-            List<Receipt> receipts,
+            List<TransactionResult> receipts,
             List<io.quorate.protocol.port.Application.Event> events,
             Optional<Certificate> certificate) {
         if (honest) {

@@ -5,13 +5,14 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 
 /** A final and durable block with its receipts, events and, if it has one of its own, its finalization certificate. */
-record FinalBlock(Block block, List<Receipt> receipts, List<Event> events, Optional<Certificate> finalization) {
+record FinalBlock(
+        Block block, List<TransactionResult> receipts, List<Event> events, Optional<Certificate> finalization) {
     /** Reads a block; empty if the store does not have it, for example because it was pruned. */
     static Optional<FinalBlock> read(BlockStore blocks, Height height) {
         return blocks.block(height)
@@ -25,7 +26,7 @@ record FinalBlock(Block block, List<Receipt> receipts, List<Event> events, Optio
     /** Estimated memory use, in bytes. */
     long footprint() {
         return block.transactions().stream().mapToLong(Transaction::footprint).sum()
-                + receipts.stream().mapToLong(Receipt::footprint).sum()
+                + receipts.stream().mapToLong(TransactionResult::footprint).sum()
                 + events.stream().mapToLong(Event::footprint).sum();
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;

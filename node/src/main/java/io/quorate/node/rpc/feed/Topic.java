@@ -7,9 +7,9 @@ import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,9 +146,9 @@ sealed interface Topic {
             return told;
         }
 
-        private static void receipt(Receipt receipt, ObjectNode told) {
-            told.put("ok", receipt instanceof Receipt.Ok);
-            if (receipt instanceof Receipt.Failed failed) {
+        private static void receipt(TransactionResult receipt, ObjectNode told) {
+            told.put("ok", receipt instanceof TransactionResult.Ok);
+            if (receipt instanceof TransactionResult.Failed failed) {
                 told.put("operation", failed.operation())
                         .put("code", failed.code())
                         .put("message", Failure.messageOf(failed));

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcException;

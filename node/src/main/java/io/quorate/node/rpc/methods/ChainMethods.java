@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
@@ -18,9 +18,9 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import java.util.ArrayList;
@@ -122,7 +122,8 @@ final class ChainMethods {
             return new BlockPage(Header.of(orNotFound(height.get(), node.blocks()::header)), List.of());
         }
         Block block = requested(height, id);
-        List<Receipt> receipts = node.blocks().receipts(block.height()).orElse(List.of());
+        List<TransactionResult> receipts =
+                node.blocks().receipts(block.height()).orElse(List.of());
         List<TransactionLine> listed = new ArrayList<>();
         int end = (int) Math.min(block.transactions().size(), (long) offset + limit);
         for (int i = offset; i < end; i++) {
@@ -131,7 +132,9 @@ final class ChainMethods {
                     transaction.id(),
                     transaction.sender(),
                     transaction.size(),
-                    i < receipts.size() ? Optional.of(receipts.get(i) instanceof Receipt.Ok) : Optional.empty()));
+                    i < receipts.size()
+                            ? Optional.of(receipts.get(i) instanceof TransactionResult.Ok)
+                            : Optional.empty()));
         }
         return new BlockPage(Header.of(block.header()), listed);
     }

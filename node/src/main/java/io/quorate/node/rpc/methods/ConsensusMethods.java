@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.observe.RecentViews.LastVote;
 import io.quorate.node.observe.WaitingText;
 import io.quorate.node.rpc.Doc;

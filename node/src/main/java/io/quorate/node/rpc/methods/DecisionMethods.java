@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Commitment;
@@ -11,7 +12,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Doc;

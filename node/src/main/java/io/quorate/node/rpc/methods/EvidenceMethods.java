@@ -1,11 +1,11 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.staking.Slash;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.RecordedEvidence;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.Slash;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.Values;

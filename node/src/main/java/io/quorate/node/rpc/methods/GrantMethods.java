@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.staking.Grant;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.state.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.validators.Grant;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;

@@ -2,14 +2,14 @@ package io.quorate.node.rpc.methods;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.state.Bytes;
+import io.quorate.chain.window.Absence;
+import io.quorate.chain.window.TransactionWindow;
 import io.quorate.client.LedgerEntries;
 import io.quorate.client.ReceiptJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.state.Bytes;
-import io.quorate.ledger.window.Absence;
-import io.quorate.ledger.window.TransactionWindow;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
@@ -29,8 +29,8 @@ import io.quorate.protocol.receipt.ReceiptBuilder.Built;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainReceipt;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +115,7 @@ final class ReceiptMethods {
                 limited((state, asOf) -> build(state.height(), entry(kind, name, stateKey, state), from)));
     }
 
-    private StateReads.Query<ReceiptForm> limited(StateReads.Query<ChainReceipt> receipt) {
+    private StateReads.Query<ReceiptForm> limited(StateReads.Query<Receipt> receipt) {
         return (state, asOf) -> {
             if (!permits.tryAcquire()) {
                 throw busy();
@@ -135,7 +135,7 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    private ChainReceipt ofTransaction(
+    private Receipt ofTransaction(
             TransactionId id, Optional<BlockTime> expiry, StateSnapshot state, Optional<Height> from)
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
@@ -159,7 +159,7 @@ final class ReceiptMethods {
         return build(executed.height(), executed.claim(), from);
     }
 
-    private ChainReceipt unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state, Optional<Height> from)
+    private Receipt unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state, Optional<Height> from)
             throws RpcException {
         if (!absencePermit.tryAcquire()) {
             throw busy();
@@ -171,14 +171,14 @@ final class ReceiptMethods {
         }
     }
 
-    private static ChainReceipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
+    private static Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
             throws RpcException {
         Absence absence = new LedgerQueries(state).absence(id, expiry);
         if (!(absence instanceof Absence.Shown shown)) {
             throw notShown(id, absence);
         }
-        ChainReceipt.Entry executed = entry(LedgerEntries.EXECUTED, "", LedgerQueries.executedKey(), state);
-        return new ChainReceipt.Unexecuted(id, expiry, executed, shown.gaps());
+        Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", LedgerQueries.executedKey(), state);
+        return new Receipt.Unexecuted(id, expiry, executed, shown.gaps());
     }
 
     private static RpcException notShown(TransactionId id, Absence why) {
@@ -200,8 +200,8 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    private static ChainReceipt.Entry entry(String kind, String name, StateKey key, StateSnapshot state) {
-        return new ChainReceipt.Entry(kind, name, state.get(key), new LedgerQueries(state).prove(key));
+    private static Receipt.Entry entry(String kind, String name, StateKey key, StateSnapshot state) {
+        return new Receipt.Entry(kind, name, state.get(key), new LedgerQueries(state).prove(key));
     }
 
     private StateKey key(String kind, String name) throws RpcException {
@@ -211,7 +211,7 @@ final class ReceiptMethods {
                         .orElseThrow(() -> new IllegalArgumentException("there can be none of this name")));
     }
 
-    private ChainReceipt build(Height height, ChainReceipt.Claim claim, Optional<Height> from) throws RpcException {
+    private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) throws RpcException {
         Built built = new ReceiptBuilder(node.blocks(), node.genesis()).build(height, claim, from);
         if (built instanceof Built.Impossible impossible) {
             throw RpcException.notFound(impossible.reason());

@@ -1,12 +1,12 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.KeyProofs;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.Operation;
-import io.quorate.ledger.validators.ValidatorAccount;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;

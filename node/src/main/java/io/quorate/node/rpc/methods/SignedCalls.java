@@ -16,9 +16,9 @@ import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,13 +214,13 @@ final class SignedCalls {
             return new Failed(TransactionMethods.overloaded());
         }
         Height height = done.transaction().height();
-        if (done.transaction().receipt() instanceof Receipt.Failed failed) {
+        if (done.transaction().receipt() instanceof TransactionResult.Failed failed) {
             return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, Failure.messageOf(failed))
                     .with("code", failed.code())
                     .with("txId", id.toString())
                     .with("height", height.number()));
         }
-        Receipt.Ok ok = (Receipt.Ok) done.transaction().receipt();
+        TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().receipt();
         return new Executed(Result.decode(ok.results().get(0)), height, id);
     }
 

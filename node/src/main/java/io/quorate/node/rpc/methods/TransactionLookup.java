@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.window.TransactionWindow;
+import io.quorate.chain.window.TransactionWindow;
 import io.quorate.node.memory.BoundedMap;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcError;

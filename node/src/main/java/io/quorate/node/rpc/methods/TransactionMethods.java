@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.ledger.Failure;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Doc;
@@ -22,9 +22,9 @@ import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +82,8 @@ final class TransactionMethods {
             Optional<byte[]> details,
 
             @Doc("the reason in words") Optional<String> message) {
-        static ReceiptView of(Receipt receipt) {
-            if (receipt instanceof Receipt.Ok ok) {
+        static ReceiptView of(TransactionResult receipt) {
+            if (receipt instanceof TransactionResult.Ok ok) {
                 return new ReceiptView(
                         true,
                         Optional.of(ok.results()),
@@ -92,7 +92,7 @@ final class TransactionMethods {
                         Optional.empty(),
                         Optional.empty());
             }
-            Receipt.Failed failed = (Receipt.Failed) receipt;
+            TransactionResult.Failed failed = (TransactionResult.Failed) receipt;
             return new ReceiptView(
                     false,
                     Optional.empty(),

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.state.Bytes;
 import io.quorate.client.Quoted;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
@@ -7,7 +8,6 @@ import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.ValueView;
 import io.quorate.ledger.Operation;
 import io.quorate.ledger.Result;
-import io.quorate.ledger.state.Bytes;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Doc;
 import io.quorate.node.rpc.ErrorCode;

@@ -4,8 +4,8 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,11 @@ public final class BacklogLimit implements Observer {
 
     @Override
     public void finalized(
-            Round round, Block block, List<Receipt> receipts, List<Event> events, Optional<Certificate> certificate) {
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Event> events,
+            Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
         long took = now - since;
         if (pending.getAsInt() < MIN_LIMIT) {

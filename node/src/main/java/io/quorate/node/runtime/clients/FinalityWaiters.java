@@ -6,9 +6,9 @@ import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,12 +112,16 @@ public final class FinalityWaiters implements Observer {
 
     @Override
     public void finalized(
-            Round round, Block block, List<Receipt> receipts, List<Event> events, Optional<Certificate> certificate) {
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Event> events,
+            Optional<Certificate> certificate) {
         onFinal(block, receipts);
     }
 
     /** Reports a final and durable block. */
-    void onFinal(Block block, List<Receipt> receipts) {
+    void onFinal(Block block, List<TransactionResult> receipts) {
         durable = block.height(); // set before reading the entries, so that later callers find the block
         // Wake no thread if no listener wants a run. A listener that wants one from now on sees the new height.
         if (listeners.stream().anyMatch(each -> each.wanted().getAsBoolean()) && notifying.compareAndSet(false, true)) {

@@ -10,9 +10,9 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Collections;
 import java.util.List;
@@ -73,7 +73,11 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
 
     @Override
     public void finalized(
-            Round round, Block block, List<Receipt> receipts, List<Event> events, Optional<Certificate> certificate) {
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Event> events,
+            Optional<Certificate> certificate) {
         finalized = round;
     }
 

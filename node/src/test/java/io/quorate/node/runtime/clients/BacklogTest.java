@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.node.EmptyBlocks;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -26,8 +26,8 @@ class BacklogTest {
     /** Finalizes blocks of this many transactions, ten a second, while {@code waiting} transactions are pending. */
     private void blocks(int count, int transactions, int waiting) {
         pending.set(waiting);
-        Receipt receipt = new Receipt.Ok(new TransactionId(Sha256.hash(new byte[0])), List.of());
-        List<Receipt> receipts = Collections.nCopies(transactions, receipt);
+        TransactionResult receipt = new TransactionResult.Ok(new TransactionId(Sha256.hash(new byte[0])), List.of());
+        List<TransactionResult> receipts = Collections.nCopies(transactions, receipt);
         for (int i = 0; i < count; i++) {
             nanos.addAndGet(Duration.ofMillis(100).toNanos());
             height++;

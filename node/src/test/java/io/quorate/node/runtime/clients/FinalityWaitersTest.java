@@ -15,9 +15,9 @@ import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 class FinalityWaitersTest {
     private static final Transaction TRANSACTION = transaction();
     private static final Block BLOCK = block();
-    private static final List<Receipt> RECEIPTS = List.of(new Receipt.Ok(TRANSACTION.id(), List.of()));
+    private static final List<TransactionResult> RECEIPTS =
+            List.of(new TransactionResult.Ok(TRANSACTION.id(), List.of()));
 
     private static Transaction transaction() {
         Signer signer = SignatureSchemes.ed25519().signer(new byte[32]);

@@ -1,0 +1,43 @@
+package io.quorate.api.text;
+
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses and formats durations such as {@code 250ms}, {@code 1s}, {@code 20m}, {@code 1h}. */
+public final class Durations {
+    private static final Pattern FORMAT = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");
+
+    private Durations() {}
+
+    /**
+     * Parses a duration.
+     *
+     * @throws IllegalArgumentException if the text has another format
+     */
+    public static Duration parse(String text) {
+        Matcher matcher = FORMAT.matcher(text);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException("is not a duration: write it like 250ms, 20s, 5m or 1h");
+        }
+        long number = Long.parseLong(matcher.group(1));
+        return switch (matcher.group(2)) {
+            case "ms" -> Duration.ofMillis(number);
+            case "s" -> Duration.ofSeconds(number);
+            case "m" -> Duration.ofMinutes(number);
+            default -> Duration.ofHours(number);
+        };
+    }
+
+    /** Formats a duration in the largest exact unit. Fractions of a millisecond are dropped. */
+    public static String format(Duration duration) {
+        long millis = duration.toMillis();
+        if (millis % 3_600_000 == 0 && millis > 0) {
+            return millis / 3_600_000 + "h";
+        }
+        if (millis % 60_000 == 0 && millis > 0) {
+            return millis / 60_000 + "m";
+        }
+        return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
+    }
+}

@@ -1,0 +1,88 @@
+package io.quorate.chain.staking;
+
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import java.util.Optional;
+
+/**
+ * The queue of validator set changes that wait for the end of an epoch, in ledger order. An account has at most two
+ * entries: one to enter or leave the set, and one to update its power.
+ *
+ * @param first the number of the first entry that may exist
+ * @param next the number of the next new entry
+ */
+public record ActivationQueue(long first, long next) {
+    /** Length from which on requests to enter the set are refused. */
+    public static final long LIMIT = 4_096;
+
+    private static final StateKey BOUNDS = Space.ACTIVATION_BOUNDS.key();
+
+    /** The kind of change that an entry waits for. */
+    public enum Purpose {
+        /** To enter or leave the set. The account's status says which. */
+        PLACE,
+        /** To update the power in the set to the stake. */
+        POWER
+    }
+
+    /** An entry of the queue. */
+    public record Waiting(PublicKey account, Purpose purpose) {}
+
+    public static ActivationQueue of(ReadableState state) {
+        return state.get(BOUNDS)
+                .map(RecordReader::new)
+                .map(in -> new ActivationQueue(in.number(), in.number()))
+                .orElse(new ActivationQueue(0, 0));
+    }
+
+    /** Whether further requests to enter the set are refused. */
+    public boolean isFull() {
+        return next - first >= LIMIT;
+    }
+
+    /** Appends an entry and returns its number. */
+    public static long join(Overlay overlay, PublicKey account, Purpose purpose) {
+        ActivationQueue queue = of(overlay);
+        overlay.put(
+                keyOf(queue.next),
+                new RecordWriter().flag(purpose == Purpose.POWER).key(account).toBytes());
+        new ActivationQueue(queue.first, queue.next + 1).store(overlay);
+        return queue.next;
+    }
+
+    public static Optional<Waiting> at(ReadableState state, long number) {
+        return state.get(keyOf(number)).map(RecordReader::new).map(in -> {
+            Purpose purpose = in.flag() ? Purpose.POWER : Purpose.PLACE;
+            return new Waiting(in.key(), purpose);
+        });
+    }
+
+    public static void leave(Overlay overlay, long number) {
+        overlay.delete(keyOf(number));
+    }
+
+    /** Advances the start of the queue past removed entries. */
+    public static void close(Overlay overlay) {
+        ActivationQueue queue = of(overlay);
+        long first = queue.first;
+        while (first < queue.next && overlay.get(keyOf(first)).isEmpty()) {
+            first++;
+        }
+        if (first != queue.first) {
+            new ActivationQueue(first, queue.next).store(overlay);
+        }
+    }
+
+    private void store(Overlay overlay) {
+        overlay.put(BOUNDS, new RecordWriter().number(first).number(next).toBytes());
+    }
+
+    private static StateKey keyOf(long number) {
+        return Space.ACTIVATION.numbered(number);
+    }
+}

@@ -1,0 +1,177 @@
+package io.quorate.chain.staking;
+
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The validator sets of the epochs in the evidence window. Evidence is verified against them. See validators.md, Faults
+ * and penalties.
+ *
+ * <p>Consecutive epochs with the same keys and powers share one record of their members. Each block removes a few
+ * epochs that are older than the window.
+ *
+ * @param oldest the oldest epoch whose set is kept
+ * @param current the current epoch
+ */
+public record PastSets(Epoch oldest, Epoch current) {
+    /** Minimum block time that evidence stays valid after the last block of its epoch. */
+    public static final Duration WINDOW = Evidence.WINDOW;
+
+    /** Minimum number of whole epochs that evidence stays valid after its own. */
+    public static final long WINDOW_EPOCHS = Evidence.WINDOW_EPOCHS;
+
+    /** Maximum number of epochs that a block removes. More than one, so that a backlog shrinks. */
+    private static final int MAX_REMOVED_PER_BLOCK = 4;
+
+    private static final StateKey BOUNDS = Space.EPOCH_BOUNDS.key();
+
+    /**
+     * The record of an epoch.
+     *
+     * @param members the epoch under which the record of the members is stored
+     * @param end the time of its last block, if it has ended
+     */
+    private record Span(Epoch members, Optional<BlockTime> end) {
+        byte[] toBytes() {
+            RecordWriter out = new RecordWriter().number(members.number());
+            return out.optional(end, time -> out.number(time.millis())).toBytes();
+        }
+
+        static Span fromBytes(byte[] bytes) {
+            RecordReader in = new RecordReader(bytes);
+            return new Span(new Epoch(in.number()), in.optional(() -> new BlockTime(in.number())));
+        }
+    }
+
+    /** The range of kept epochs. The first epoch must have begun. */
+    public static PastSets of(ReadableState state) {
+        return state.get(BOUNDS)
+                .map(RecordReader::new)
+                .map(in -> new PastSets(new Epoch(in.number()), new Epoch(in.number())))
+                .orElseThrow(() -> new IllegalStateException("the state knows no epoch"));
+    }
+
+    public static void first(Overlay overlay, Epoch epoch, ValidatorSet set) {
+        overlay.put(membersKey(epoch), members(set));
+        overlay.put(spanKey(epoch), new Span(epoch, Optional.empty()).toBytes());
+        new PastSets(epoch, epoch).store(overlay);
+    }
+
+    /** Whether the current epoch is this one, which began after a block of this time. */
+    public static boolean isCurrent(ReadableState state, Epoch epoch, BlockTime start) {
+        boolean first = epoch.equals(Epoch.ZERO.next());
+        return of(state).current.equals(epoch)
+                && (first
+                        || span(state, new Epoch(epoch.number() - 1))
+                                .flatMap(Span::end)
+                                .equals(Optional.of(start)));
+    }
+
+    /** Ends the current epoch and starts the next one with its validator set. */
+    public static void next(Overlay overlay, BlockTime end, ValidatorSet set) {
+        PastSets now = of(overlay);
+        Span ending = span(overlay, now.current).orElseThrow();
+        overlay.put(spanKey(now.current), new Span(ending.members, Optional.of(end)).toBytes());
+        Epoch next = now.current.next();
+        byte[] members = members(set);
+        boolean same =
+                Arrays.equals(members, overlay.get(membersKey(ending.members)).orElseThrow());
+        if (!same) {
+            overlay.put(membersKey(next), members);
+        }
+        overlay.put(spanKey(next), new Span(same ? ending.members : next, Optional.empty()).toBytes());
+        new PastSets(now.oldest, next).store(overlay);
+    }
+
+    /**
+     * The validator set of an epoch, with keys and powers; empty for a future epoch and for one older than the window.
+     *
+     * <p>The effective weights are not stored, so each weight equals the power.
+     */
+    public static Optional<ValidatorSet> find(ReadableState state, BlockTime now, Epoch epoch) {
+        PastSets kept = of(state);
+        return span(state, epoch)
+                .filter(span -> !kept.hasPassed(span, epoch, now))
+                .map(span -> set(state.get(membersKey(span.members)).orElseThrow()));
+    }
+
+    // validators.md, Faults: 24 h of block time and two epochs, both passed
+    private boolean hasPassed(Span span, Epoch epoch, BlockTime now) {
+        return span.end.isPresent()
+                && now.isAfter(span.end.get().plus(WINDOW))
+                && current.number() - epoch.number() > WINDOW_EPOCHS;
+    }
+
+    /** Removes a few epochs that are older than the window and returns them. */
+    public static List<Epoch> prune(Overlay overlay, BlockTime now) {
+        PastSets kept = of(overlay);
+        Epoch oldest = kept.oldest;
+        List<Epoch> gone = new ArrayList<>();
+        while (gone.size() < MAX_REMOVED_PER_BLOCK) {
+            Span span = span(overlay, oldest).orElseThrow();
+            if (!kept.hasPassed(span, oldest, now)) {
+                break;
+            }
+            Epoch next = oldest.next();
+            overlay.delete(spanKey(oldest));
+            if (!span(overlay, next).orElseThrow().members.equals(span.members)) {
+                overlay.delete(membersKey(span.members));
+            }
+            gone.add(oldest);
+            oldest = next;
+        }
+        if (!gone.isEmpty()) {
+            new PastSets(oldest, kept.current).store(overlay);
+        }
+        return gone;
+    }
+
+    private void store(Overlay overlay) {
+        overlay.put(
+                BOUNDS,
+                new RecordWriter()
+                        .number(oldest.number())
+                        .number(current.number())
+                        .toBytes());
+    }
+
+    private static byte[] members(ValidatorSet set) {
+        RecordWriter out = new RecordWriter(64 * set.size()).integer(set.size());
+        for (Validator validator : set.validators()) {
+            out.key(validator.key()).number(validator.power().units());
+        }
+        return out.toBytes();
+    }
+
+    private static ValidatorSet set(byte[] bytes) {
+        RecordReader in = new RecordReader(bytes);
+        return ValidatorSet.of(in.list(() -> new Validator(in.key(), new VotingPower(in.number()))));
+    }
+
+    private static Optional<Span> span(ReadableState state, Epoch epoch) {
+        return state.get(spanKey(epoch)).map(Span::fromBytes);
+    }
+
+    private static StateKey spanKey(Epoch epoch) {
+        return Space.EPOCH.numbered(epoch.number());
+    }
+
+    private static StateKey membersKey(Epoch epoch) {
+        return Space.MEMBERS.numbered(epoch.number());
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.chain.staking;
+
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.VotingPower;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The total stake and the number of accounts with stake.
+ *
+ * @param stake the total stake, inside and outside the validator set. It never exceeds the limit of a voting power, so
+ *     no set's total does
+ * @param accounts number of accounts that have or had stake
+ */
+public record StakeTotals(VotingPower stake, long accounts) {
+    private static final int FORMAT = 1;
+    private static final StateKey KEY = Space.STAKE_TOTALS.key();
+
+    public static StakeTotals of(ReadableState state) {
+        return state.get(KEY).map(StakeTotals::fromBytes).orElse(new StakeTotals(VotingPower.NONE, 0));
+    }
+
+    public static void open(Overlay overlay, ValidatorAccount account) {
+        StakeTotals now = of(overlay);
+        overlay.put(orderKey(now.accounts), account.account().toBytes());
+        new StakeTotals(now.stake.plus(account.stake()), now.accounts + 1).store(overlay);
+        account.store(overlay);
+    }
+
+    /** Recreates the place of an account in the order of creation, from the account's key in the state. */
+    public static void restore(Overlay overlay, long number, StateKey account) {
+        byte[] key = account.toBytes();
+        overlay.put(orderKey(number), Arrays.copyOfRange(key, 1, key.length));
+    }
+
+    /** Changes the total stake by a positive or negative amount. */
+    public static void add(Overlay overlay, long difference) {
+        StakeTotals now = of(overlay);
+        new StakeTotals(new VotingPower(Math.addExact(now.stake.units(), difference)), now.accounts).store(overlay);
+    }
+
+    /** Whether this much more stake stays within the limit. */
+    public boolean hasRoomFor(VotingPower more) {
+        return more.units() <= VotingPower.LIMIT - stake.units();
+    }
+
+    /** The account with this number in the order of creation, from 0. */
+    public static Optional<ValidatorAccount> accountAt(ReadableState state, long number) {
+        return state.get(orderKey(number)).map(key -> ValidatorAccount.get(state, PublicKey.of(key)));
+    }
+
+    private void store(Overlay overlay) {
+        overlay.put(
+                KEY,
+                new RecordWriter()
+                        .octet(FORMAT)
+                        .number(stake.units())
+                        .number(accounts)
+                        .toBytes());
+    }
+
+    private static StakeTotals fromBytes(byte[] bytes) {
+        return RecordReader.read(bytes, FORMAT, in -> new StakeTotals(new VotingPower(in.number()), in.number()));
+    }
+
+    private static StateKey orderKey(long number) {
+        return Space.STAKE_ORDER.numbered(number);
+    }
+}

@@ -1,0 +1,277 @@
+package io.quorate.chain.state;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.merkle.SparseMerkleProof;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Four levels of the state tree in one entry: nodes 1 (the page's root) to 15, and below them 16 slots (nodes 16 to
+ * 31). A slot is empty, a leaf, or the hash of a child page. Stored as
+ *
+ * <pre>
+ *   leaf slots (bits) 2 | child page slots (bits) 2 | (key hash 32, value hash 32 | page hash 32)* | node hash 32 *
+ * </pre>
+ *
+ * <p>with the hashes of those nodes 1 to 15 that have at least two leaves below them. Storing these hashes limits
+ * rehashing to the changed paths.
+ *
+ * <p>Mutable and not thread-safe. Call {@link #rehash} after changes and before reading hashes.
+ */
+final class Page {
+    static final int LEVELS = 4;
+    static final int SLOTS = 1 << LEVELS;
+    static final int ROOT = 1;
+
+    private static final byte LEAF_TAG = 0;
+    private static final byte NODE_TAG = 1;
+    private static final int ENTRY = 2 * Hash.SIZE;
+
+    private final byte[] slots = new byte[SLOTS * ENTRY];
+    private final byte[] nodes = new byte[SLOTS * Hash.SIZE];
+    private final byte[] preimage = new byte[1 + ENTRY];
+    private int leaves;
+    private int branches;
+    private int changed;
+
+    static Page fromBytes(byte[] bytes) {
+        Page page = new Page();
+        page.leaves = bits(bytes, 0);
+        page.branches = bits(bytes, Short.BYTES);
+        int at = 2 * Short.BYTES;
+        for (int slot = 0; slot < SLOTS; slot++) {
+            int size = page.entrySize(slot);
+            System.arraycopy(bytes, at, page.slots, slot * ENTRY, size);
+            at += size;
+        }
+        for (int node = ROOT; node < SLOTS; node++) {
+            if (page.isInner(node)) {
+                System.arraycopy(bytes, at, page.nodes, node * Hash.SIZE, Hash.SIZE);
+                at += Hash.SIZE;
+            }
+        }
+        return page;
+    }
+
+    /**
+     * Reads a page from an untrusted source, and computes its hashes again.
+     *
+     * @throws IllegalArgumentException if these are not the bytes of a page
+     */
+    static Page untrusted(byte[] bytes) {
+        if (bytes.length >= 2 * Short.BYTES) {
+            Page page = new Page();
+            page.leaves = bits(bytes, 0);
+            page.branches = bits(bytes, Short.BYTES);
+            if ((page.leaves & page.branches) == 0 && page.size() == bytes.length) {
+                page = fromBytes(bytes);
+                page.changed = (1 << SLOTS) - 1;
+                page.rehash();
+                if (Arrays.equals(page.toBytes(), bytes) && !page.hasEmptyBranch()) {
+                    return page;
+                }
+            }
+        }
+        throw new IllegalArgumentException("this is no page of a state tree");
+    }
+
+    /** Such a branch has the hash of an empty slot, but names a page that no honest peer has. */
+    private boolean hasEmptyBranch() {
+        return IntStream.range(0, SLOTS)
+                .anyMatch(slot -> isBranch(slot) && hash(SLOTS + slot).equals(Hash.ZERO));
+    }
+
+    byte[] toBytes() {
+        byte[] bytes = new byte[size()];
+        setBits(bytes, 0, leaves);
+        setBits(bytes, Short.BYTES, branches);
+        int at = 2 * Short.BYTES;
+        for (int slot = 0; slot < SLOTS; slot++) {
+            int size = entrySize(slot);
+            System.arraycopy(slots, slot * ENTRY, bytes, at, size);
+            at += size;
+        }
+        for (int node = ROOT; node < SLOTS; node++) {
+            if (isInner(node)) {
+                System.arraycopy(nodes, node * Hash.SIZE, bytes, at, Hash.SIZE);
+                at += Hash.SIZE;
+            }
+        }
+        return bytes;
+    }
+
+    /** Length of the stored form, in bytes. */
+    private int size() {
+        int inner = 0;
+        for (int node = ROOT; node < SLOTS; node++) {
+            inner += isInner(node) ? 1 : 0;
+        }
+        return 2 * Short.BYTES + Integer.bitCount(leaves) * ENTRY + (Integer.bitCount(branches) + inner) * Hash.SIZE;
+    }
+
+    private int entrySize(int slot) {
+        if (isLeaf(slot)) {
+            return ENTRY;
+        }
+        return isBranch(slot) ? Hash.SIZE : 0;
+    }
+
+    private static int bits(byte[] bytes, int at) {
+        return Byte.toUnsignedInt(bytes[at]) << Byte.SIZE | Byte.toUnsignedInt(bytes[at + 1]);
+    }
+
+    private static void setBits(byte[] bytes, int at, int bits) {
+        bytes[at] = (byte) (bits >> Byte.SIZE);
+        bytes[at + 1] = (byte) bits;
+    }
+
+    boolean isLeaf(int slot) {
+        return (leaves >> slot & 1) == 1;
+    }
+
+    boolean isBranch(int slot) {
+        return (branches >> slot & 1) == 1;
+    }
+
+    /** Number of leaves and pages that this page names. */
+    int entries() {
+        return Integer.bitCount(leaves | branches);
+    }
+
+    boolean isEmpty() {
+        return (leaves | branches) == 0;
+    }
+
+    /** Whether nothing is under a node (1 to 31). */
+    boolean isEmpty(int node) {
+        return occupied(node) == 0;
+    }
+
+    /** The only leaf under a node (1 to 31), if there is exactly one. */
+    Optional<SparseMerkleProof.Leaf> singleLeaf(int node) {
+        int under = occupied(node);
+        if (under == 0 || !isSingleLeaf(under)) {
+            return Optional.empty();
+        }
+        int slot = Integer.numberOfTrailingZeros(under);
+        return Optional.of(
+                new SparseMerkleProof.Leaf(hashAt(slots, slot * ENTRY), hashAt(slots, slot * ENTRY + Hash.SIZE)));
+    }
+
+    boolean hasKey(int slot, byte[] keyHash) {
+        int at = slot * ENTRY;
+        return Arrays.equals(slots, at, at + Hash.SIZE, keyHash, 0, Hash.SIZE);
+    }
+
+    /** Whether each leaf is in the slot that its path names. */
+    boolean hasLeavesInPlace(int depth) {
+        for (int slot = 0; slot < SLOTS; slot++) {
+            if (isLeaf(slot) && StateTree.nibble(hashAt(slots, slot * ENTRY).toBytes(), depth) != slot) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    void setLeaf(int slot, byte[] keyHash, byte[] valueHash) {
+        clear(slot);
+        leaves |= 1 << slot;
+        System.arraycopy(keyHash, 0, slots, slot * ENTRY, Hash.SIZE);
+        System.arraycopy(valueHash, 0, slots, slot * ENTRY + Hash.SIZE, Hash.SIZE);
+    }
+
+    void setBranch(int slot, Hash hash) {
+        clear(slot);
+        branches |= 1 << slot;
+        System.arraycopy(hash.toBytes(), 0, slots, slot * ENTRY, Hash.SIZE);
+    }
+
+    void clear(int slot) {
+        leaves &= ~(1 << slot);
+        branches &= ~(1 << slot);
+        changed |= 1 << slot;
+    }
+
+    /** Moves the leaf of a slot in the parent page to its slot in this page. */
+    void moveLeaf(Page parent, int slot, int depth) {
+        byte[] keyHash = hashAt(parent.slots, slot * ENTRY).toBytes();
+        setLeaf(
+                StateTree.nibble(keyHash, depth),
+                keyHash,
+                hashAt(parent.slots, slot * ENTRY + Hash.SIZE).toBytes());
+    }
+
+    /** Recomputes the hashes of the nodes above the changed slots, from the bottom up. */
+    void rehash() {
+        for (int node = SLOTS - 1; node >= ROOT; node--) {
+            if ((changed & under(node)) != 0) {
+                hashNode(node);
+            }
+        }
+        changed = 0;
+    }
+
+    Hash hash() {
+        return hash(ROOT);
+    }
+
+    Hash hash(int node) {
+        byte[] hash = new byte[Hash.SIZE];
+        hashInto(node, hash, 0);
+        return Hash.of(hash);
+    }
+
+    private void hashNode(int node) {
+        if (isInner(node)) {
+
+            preimage[0] = NODE_TAG;
+            hashInto(2 * node, preimage, 1);
+            hashInto(2 * node + 1, preimage, 1 + Hash.SIZE);
+            Sha256.hashInto(preimage, nodes, node * Hash.SIZE);
+        }
+    }
+
+    private void hashInto(int node, byte[] out, int at) {
+        int under = occupied(node);
+        if (under == 0) {
+            Arrays.fill(out, at, at + Hash.SIZE, (byte) 0);
+        } else if (isSingleLeaf(under)) {
+            byte[] leaf = new byte[1 + ENTRY];
+            leaf[0] = LEAF_TAG;
+            System.arraycopy(slots, Integer.numberOfTrailingZeros(under) * ENTRY, leaf, 1, ENTRY);
+            Sha256.hashInto(leaf, out, at);
+        } else if (node >= SLOTS) {
+            System.arraycopy(slots, (node - SLOTS) * ENTRY, out, at, Hash.SIZE);
+        } else {
+            System.arraycopy(nodes, node * Hash.SIZE, out, at, Hash.SIZE);
+        }
+    }
+
+    /** Whether a node (1 to 15) has two leaves or more under it. */
+    private boolean isInner(int node) {
+        int under = occupied(node);
+        return under != 0 && !isSingleLeaf(under);
+    }
+
+    private boolean isSingleLeaf(int under) {
+        return Integer.bitCount(under) == 1 && (under & leaves) != 0;
+    }
+
+    private int occupied(int node) {
+        return (leaves | branches) & under(node);
+    }
+
+    /** The slots under a node (1 to 31), as bits. */
+    private static int under(int node) {
+        int levelsBelow = LEVELS - (31 - Integer.numberOfLeadingZeros(node));
+        int first = (node << levelsBelow) - SLOTS;
+        int count = 1 << levelsBelow;
+        return ((1 << count) - 1) << first;
+    }
+
+    private static Hash hashAt(byte[] bytes, int at) {
+        return Hash.of(Arrays.copyOfRange(bytes, at, at + Hash.SIZE));
+    }
+}

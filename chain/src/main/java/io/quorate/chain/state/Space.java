@@ -1,0 +1,137 @@
+package io.quorate.chain.state;
+
+import io.quorate.protocol.port.StateKey;
+import java.nio.ByteBuffer;
+
+/**
+ * The key spaces of the state. A key is the prefix byte of its space followed by the entry's name. The prefixes are
+ * part of the chain's format and never change; a new space gets a new prefix. Entries with a prefix below 0x20 are
+ * derived: the Merkle tree does not contain them.
+ */
+public enum Space {
+    /** Derived: pages of the tree, by path. */
+    TREE_PAGE(0x00),
+    /** Derived: ids of the transactions in the window. */
+    KNOWN_TRANSACTION(0x01),
+    /** Derived: topics in the order their decisions opened. */
+    DECISION_ORDER(0x02),
+    /** Derived: the number of an instance's vote on a decision. */
+    VOTE_OF_INSTANCE(0x03),
+    /** Derived: the tally of each value of a decision. */
+    TALLY(0x04),
+    /** Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries only. */
+    STAKE_ORDER(0x05),
+    /** Derived: the weight of a listed instance's vote, by the hash of the topic and the instance's id. */
+    ELECTOR(0x06),
+    /** Derived: the heap of decisions' deadlines. */
+    DEADLINE(0x07),
+    /** Derived: the position of a decision in that heap, by the decision's number. */
+    DEADLINE_PLACE(0x08),
+    /** Derived: the votes of each group of a decision, by the hash of the topic. */
+    GROUP_VOTES(0x09),
+    /** A sender's use of the limited resources, by key. */
+    ACCOUNT('a'),
+    /** The range of epochs whose validator sets are kept. */
+    EPOCH_BOUNDS('b'),
+    /** The account of a consensus key, by the hash of the key. */
+    CONSENSUS_KEY('c'),
+    /** Decisions, by the hash of their topic. */
+    DECISION('d'),
+    /** The end of an epoch and a reference to its validators, by number. */
+    EPOCH('e'),
+    /** The listed electorate of a decision with its weights, by the hash of the topic. */
+    ELECTORATE('f'),
+    /** Grants of stake, by id. */
+    GRANT('g'),
+    /** Recently executed transactions, as Merkle roots of their ids. */
+    EXECUTED('h'),
+    /** Instances, by id. */
+    INSTANCE('i'),
+    /** The bounds of the queue of pruned decisions. */
+    PRUNING_BOUNDS('j'),
+    /** The key-value store, by key. */
+    VALUE('k'),
+    /** Entries of the activation queue, by number. */
+    ACTIVATION('l'),
+    /** Counts of the whole state. */
+    SUMMARY('m'),
+    /** Validators' accounts, by account key. */
+    VALIDATOR('n'),
+    /** Votes of secret ballots, by the hash of the topic and their number. */
+    SEALED_BALLOT('o'),
+    /** The number of blocks that a validator proposed in the epoch, by its index. */
+    PRODUCTION('p'),
+    /** The bounds of the activation queue. */
+    ACTIVATION_BOUNDS('q'),
+    /** Topics of pruned decisions, by their number in the queue. */
+    PRUNING('r'),
+    /** Members of validator sets, by the first epoch of the set. */
+    MEMBERS('s'),
+    /** Sums of all stake. */
+    STAKE_TOTALS('t'),
+    /** Penalties, by number. */
+    SLASH('u'),
+    /** Votes of open ballots, by the hash of the topic and their number. */
+    VOTE('v'),
+    /** Ids of the transactions executed in a little more than the last hour, one entry per block. */
+    WINDOW('w'),
+    /** The bounds of that window. */
+    WINDOW_BOUNDS('x'),
+    /** Punished invalid proposals, by round and validator. */
+    PUNISHED('y'),
+    /** Validators that equivocated in an epoch, by its number. */
+    EQUIVOCATORS('z'),
+    /** Validators that colluded in an epoch, by its number. */
+    COLLUDERS('Z');
+
+    private static final int FIRST_PROVEN = 0x20;
+
+    private final byte prefix;
+
+    Space(int prefix) {
+        this.prefix = (byte) prefix;
+    }
+
+    /**
+     * The key of an entry: the prefix and the concatenated parts. All parts except the last must have a fixed width.
+     *
+     * @throws IllegalArgumentException if the key would be longer than {@link StateKey#MAX_BYTES}
+     */
+    public StateKey key(byte[]... parts) {
+        int length = 1;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        byte[] key = new byte[length];
+        key[0] = prefix;
+        int at = 1;
+        for (byte[] part : parts) {
+            System.arraycopy(part, 0, key, at, part.length);
+            at += part.length;
+        }
+        return StateKey.of(key);
+    }
+
+    /** The key of an entry that is found by a number of 8 bytes. */
+    public StateKey numbered(long number) {
+        return key(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
+    /** Whether a key is in this space. */
+    public boolean isOf(StateKey key) {
+        return key.first() == prefix;
+    }
+
+    /**
+     * Whether access to an entry counts as work. The inner entries of a data structure do not: which of them a step
+     * touches depends on the structure's layout, which no root commits to. The step has a fixed price instead.
+     */
+    public static boolean isMetered(StateKey key) {
+        return !TREE_PAGE.isOf(key) && !DEADLINE.isOf(key) && !DEADLINE_PLACE.isOf(key);
+    }
+
+    /** Whether an entry is a leaf of the Merkle tree. All other entries can be recomputed from the leaves. */
+    public static boolean isProven(StateKey key) {
+        return Byte.toUnsignedInt(key.first()) >= FIRST_PROVEN;
+    }
+}

@@ -1,0 +1,145 @@
+package io.quorate.chain.state;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import java.util.Optional;
+
+/**
+ * Checks the entries of a state from an untrusted source against its root, one by one: first the pages of the state
+ * tree, from the root down, then the proven entries. Each accepted entry was in the state, and the count of missing
+ * entries shows when all are there. Stateless and thread-safe.
+ */
+public final class StateAudit {
+    /** Number of missing entries at the start: the root page. */
+    public static final long MISSING_AT_START = 1;
+
+    /** Maximum depth of a page: the path of a leaf has 64 nibbles. */
+    private static final int MAX_DEPTH = 2 * Hash.SIZE - 1;
+
+    /** The entry cannot be checked yet, because a page above it is missing. */
+    public static final class PageMissingException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        PageMissingException(StateKey key) {
+            super("a page above the entry " + key + " is missing");
+        }
+    }
+
+    private StateAudit() {}
+
+    /**
+     * Checks an entry, and adds it to those that are held. An entry that is held already stays as it is.
+     *
+     * <p>A page's hash does not tell a leaf from a page below with the hash of that leaf. If a page was shown with such a
+     * false page below, the leaf itself corrects it.
+     *
+     * @return the change of the number of missing entries
+     * @throws IllegalArgumentException as {@link #check}
+     */
+    public static int add(Overlay held, Hash root, StateKey key, byte[] value) {
+        if (held.get(key).isPresent()) {
+            return 0;
+        }
+        int change;
+        try {
+            change = check(held, root, key, value);
+        } catch (PageMissingException e) {
+            if (Space.TREE_PAGE.isOf(key) || !showLeaf(held, key, value)) {
+                throw e;
+            }
+            change = check(held, root, key, value);
+        }
+        held.put(key, value);
+        return change;
+    }
+
+    /** Corrects the page that shows the leaf of an entry as a page below; false if there is none. */
+    private static boolean showLeaf(Overlay held, StateKey key, byte[] value) {
+        byte[] path = StateTree.pathOf(key);
+        byte[] valueHash = Sha256.hash(value).toBytes();
+        Page alone = new Page();
+        alone.setLeaf(0, path, valueHash);
+        for (int depth = 0; depth <= MAX_DEPTH; depth++) {
+            Optional<Page> page = StateTree.page(held, path, depth);
+            int slot = StateTree.nibble(path, depth);
+            if (page.isEmpty()) {
+                return false;
+            }
+            if (page.get().isBranch(slot) && page.get().hash(Page.SLOTS + slot).equals(alone.hash())) {
+                page.get().setLeaf(slot, path, valueHash);
+                page.get().rehash();
+                held.put(StateTree.pageKey(path, depth), page.get().toBytes());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Checks an entry.
+     *
+     * @param held the entries that were accepted before; it must hold the pages above this entry
+     * @param root the root of the state
+     * @return the change of the number of missing entries: a page adds those that it names
+     * @throws PageMissingException if a page above the entry is not held
+     * @throws IllegalArgumentException if the entry is not in the state
+     */
+    public static int check(ReadableState held, Hash root, StateKey key, byte[] value) {
+        boolean page = Space.TREE_PAGE.isOf(key);
+        if (!page && !Space.isProven(key)) {
+            throw new IllegalArgumentException("the entry " + key + " cannot be proven");
+        }
+        int named = page ? checkPage(held, root, key, value) : checkLeaf(held, key, value);
+        return held.get(key).isPresent() ? 0 : named - 1;
+    }
+
+    private static int checkPage(ReadableState held, Hash root, StateKey key, byte[] value) {
+        byte[] name = key.toBytes();
+        int depth = name.length > 1 ? name[1] : -1;
+        byte[] path = new byte[Hash.SIZE];
+        if (depth >= 0 && depth <= MAX_DEPTH && name.length == 2 + (depth + 1) / 2) {
+            System.arraycopy(name, 2, path, 0, name.length - 2);
+        }
+        require(
+                depth >= 0
+                        && depth <= MAX_DEPTH
+                        && StateTree.pageKey(path, depth).equals(key),
+                key);
+        Optional<Hash> expected = Optional.of(root);
+        if (depth > 0) {
+            int slot = StateTree.nibble(path, depth - 1);
+            Page parent = StateTree.page(held, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
+            expected = parent.isBranch(slot) ? Optional.of(parent.hash(Page.SLOTS + slot)) : Optional.empty();
+        }
+        Page page = Page.untrusted(value);
+        require(expected.equals(Optional.of(page.hash())), key);
+        // Otherwise a leaf could be shown as a page of its own, which has the same hash but changes in another way.
+        require(depth == 0 || page.singleLeaf(Page.ROOT).isEmpty(), key);
+        // A leaf without a neighbour has the same hash in the neighbour's slot.
+        require(page.hasLeavesInPlace(depth), key);
+        return page.entries();
+    }
+
+    private static int checkLeaf(ReadableState held, StateKey key, byte[] value) {
+        byte[] path = StateTree.pathOf(key);
+        SparseMerkleProof.Leaf leaf = new SparseMerkleProof.Leaf(Hash.of(path), Sha256.hash(value));
+        for (int depth = 0; depth <= MAX_DEPTH; depth++) {
+            Page page = StateTree.page(held, path, depth).orElseThrow(() -> new PageMissingException(key));
+            int slot = StateTree.nibble(path, depth);
+            if (!page.isBranch(slot)) {
+                require(page.singleLeaf(Page.SLOTS + slot).equals(Optional.of(leaf)), key);
+                return 0;
+            }
+        }
+        throw new IllegalArgumentException("the entry " + key + " is not in the state");
+    }
+
+    private static void require(boolean holds, StateKey key) {
+        if (!holds) {
+            throw new IllegalArgumentException("the entry " + key + " is not in the state");
+        }
+    }
+}

@@ -36,6 +36,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>client</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

@@ -1,11 +1,13 @@
 package io.quorate.benchmarks;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -33,7 +35,7 @@ final class ValidatorOperations {
         Signer key = LedgerState.signer("joining " + number);
         byte[] statement =
                 KeyProofs.join(state.chain(), LedgerState.key(LedgerState.outsider(number)), key.publicKey());
-        return new Operation.Join("joining-" + number, key.publicKey(), key.sign(statement));
+        return new StakingOperation.Join("joining-" + number, key.publicKey(), key.sign(statement));
     }
 
     /** A validator replaces its consensus key. */
@@ -42,14 +44,14 @@ final class ValidatorOperations {
         Signer next = LedgerState.signer("rotated " + number);
         byte[] statement = KeyProofs.rotation(
                 state.chain(), LedgerState.key(LedgerState.account(number)), old.publicKey(), next.publicKey());
-        return new Operation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
+        return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
     /** One of the {@value #GRANTERS} signatures of a grant. */
     static Operation grant(int number) {
         int grant = number / GRANTERS;
         byte[] id = ByteBuffer.allocate(16).putInt(grant).array();
-        return new Operation.GrantStake(Bytes.of(id), LedgerState.key(LedgerState.outsider(grant)), new VotingPower(1));
+        return new StakingOperation.GrantStake(Bytes.of(id), LedgerState.key(LedgerState.outsider(grant)), new VotingPower(1));
     }
 
     /** Evidence that a validator proposed a block with too many transactions, in the first epoch. */
@@ -75,6 +77,6 @@ final class ValidatorOperations {
                 state.set().hash());
         Subject subject = Subject.notarize(new Round(epoch, new View(1)), View.ZERO, header.id());
         Vote vote = new Vote(subject, index, key.sign(SigningBytes.of(state.chain(), subject)));
-        return new Operation.SubmitEvidence(new Evidence.InvalidHeader(vote, header));
+        return new SubmitEvidence(new Evidence.InvalidHeader(vote, header));
     }
 }

@@ -1,18 +1,20 @@
 package io.quorate.benchmarks;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.DeleteValue;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.values.KvOperation.DeleteValue;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -44,7 +46,7 @@ public final class WorkCalibration {
     private static final long FAR_DEADLINE = 1L << 40;
 
     /** Not ASCII, which is faster to decode. */
-    private static final String LONG_VOTE = "\u00e9".repeat(Operation.MAX_VOTE_BYTES / 2);
+    private static final String LONG_VOTE = "\u00e9".repeat(QuorumOperation.MAX_VOTE_BYTES / 2);
 
     private static final PublicKey SENDER = LedgerState.key(LedgerState.account(0));
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -67,7 +69,7 @@ public final class WorkCalibration {
 
     private void values() {
         prepare(VALUES, 250, i -> put("k" + i, 8));
-        prepare(1, 1, i -> put("long", Operation.MAX_VALUE_BYTES));
+        prepare(1, 1, i -> put("long", KvOperation.MAX_VALUE_BYTES));
         measure("new values, one a transaction", 1, i -> put("n" + i, 8));
         measure("new values, 250 a transaction", 250, i -> put("n" + i, 8));
         measure("failing reads of 32 KiB", 1, i -> new DeleteValue("long", Optional.of(Bytes.ofText("x"))));

@@ -1,17 +1,20 @@
 package io.quorate.benchmarks;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.quorum.QuorumModule;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,21 +29,21 @@ public enum Workload {
     REGISTER_INSTANCE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.RegisterInstance("new-" + number);
+            return new QuorumOperation.RegisterInstance("new-" + number);
         }
     },
     /** Opens decisions of three instances each, by majority. */
     OPEN_DECISION {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.OpenDecision("new-" + number, DecisionRules.ofFirst(3));
+            return new QuorumOperation.OpenDecision("new-" + number, DecisionRules.ofFirst(3));
         }
     },
     /** Casts open votes, one for each instance, {@value #VOTES} on each decision. */
     CAST_VOTE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.CastVote(
+            return new QuorumOperation.CastVote(
                     instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.of(MOST));
         }
     },
@@ -56,12 +59,12 @@ public enum Workload {
                     Weighting.STAKE,
                     BallotRule.withoutDeadline());
             state.run(transactions(
-                    state, BLOCK / VOTES, number -> new Operation.OpenDecision("decision-" + number, rules)));
+                    state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.CastVote(
+            return new QuorumOperation.CastVote(
                     instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.empty());
         }
     },
@@ -88,7 +91,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.RevealBallot(
+            return new QuorumOperation.RevealBallot(
                     instance(number), "decision-" + number / VOTES, "value-" + number % 3, nonce(number));
         }
     },
@@ -110,7 +113,7 @@ public enum Workload {
     DELETE_VALUE {
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.DeleteValue("key-" + number, Optional.empty());
+            return new KvOperation.DeleteValue("key-" + number, Optional.empty());
         }
     },
     /** Prunes decisions that {@value #VOTES} votes each have closed, after the retention time. */
@@ -127,7 +130,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.PruneDecision(closed(number));
+            return new QuorumOperation.PruneDecision(closed(number));
         }
     },
     /**
@@ -140,7 +143,7 @@ public enum Workload {
             closeAndWait(state, BLOCK / VOTES);
             state.run(IntStream.range(0, BLOCK / VOTES)
                     .mapToObj(number -> state.transaction(
-                            LedgerState.key(opener(number)), new Operation.PruneDecision(closed(number))))
+                            LedgerState.key(opener(number)), new QuorumOperation.PruneDecision(closed(number))))
                     .toList());
         }
 
@@ -180,7 +183,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.Leave();
+            return new StakingOperation.Leave();
         }
     },
     /** Validators that were jailed in the previous epoch ask to be unjailed. */
@@ -206,7 +209,7 @@ public enum Workload {
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return new Operation.Unjail();
+            return new StakingOperation.Unjail();
         }
     },
     /**
@@ -300,7 +303,7 @@ public enum Workload {
     /** Prepares a state with a thousand instances, ten thousand values and whatever else this workload needs. */
     LedgerState state() {
         LedgerState state = genesis();
-        state.run(transactions(state, MOST, number -> new Operation.RegisterInstance(instance(number))));
+        state.run(transactions(state, MOST, number -> new QuorumOperation.RegisterInstance(instance(number))));
         state.run(transactions(state, VALUES, number -> put("key-" + number)));
         prepare(state);
         return state;
@@ -328,10 +331,10 @@ public enum Workload {
         state.run(IntStream.range(0, decisions * VOTES)
                 .mapToObj(number -> state.transaction(
                         LedgerState.key(instance(number % MOST)),
-                        new Operation.CastVote(
+                        new QuorumOperation.CastVote(
                                 instance(number % MOST), closed(number / VOTES), "value", Optional.of(majority))))
                 .toList());
-        state.advanceTo(state.time().plus(LedgerTerms.DEFAULT.retention()).plus(Duration.ofSeconds(1)));
+        state.advanceTo(state.time().plus(Duration.ofMillis(QuorumModule.SCHEMA.settings().getRetentionMillis())).plus(Duration.ofSeconds(1)));
     }
 
     /** The instance that cast the first vote, which opened the decision. */
@@ -350,12 +353,12 @@ public enum Workload {
                 Weighting.EQUAL,
                 new BallotRule.Secret(COMMITS, COMMITS.plus(Duration.ofHours(1))));
         state.run(
-                transactions(state, BLOCK / VOTES, number -> new Operation.OpenDecision("decision-" + number, rules)));
+                transactions(state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
     }
 
     private static Operation commit(LedgerState state, int number) {
         String decision = "decision-" + number / VOTES;
-        return new Operation.CommitBallot(
+        return new QuorumOperation.CommitBallot(
                 instance(number),
                 decision,
                 Commitment.of(state.chain(), decision, instance(number), "value-" + number % 3, nonce(number)));
@@ -367,7 +370,7 @@ public enum Workload {
     }
 
     private static Operation put(String key) {
-        return new Operation.PutValue(key, Bytes.of(new byte[32]), Optional.empty());
+        return new KvOperation.PutValue(key, Bytes.of(new byte[32]), Optional.empty());
     }
 
     private static String instance(int number) {

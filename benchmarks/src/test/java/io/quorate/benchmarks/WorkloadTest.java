@@ -3,7 +3,7 @@ package io.quorate.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.state.Space;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;

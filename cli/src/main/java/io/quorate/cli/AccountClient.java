@@ -1,20 +1,21 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.Ledger;
+import io.quorate.chain.staking.StakingFailures;
+import io.quorate.chain.staking.StakingOperation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Quoted;
+import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Failure;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.methods.DecisionJson;
@@ -115,7 +116,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
         /** Decodes a result; empty if this version does not know its type. */
         static Optional<Result> read(byte[] bytes) {
             try {
-                return Optional.of(Result.decode(bytes));
+                return Optional.of(Ledger.result(bytes));
             } catch (IllegalArgumentException e) {
                 return Optional.empty();
             }
@@ -141,7 +142,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
                 receipt = ((Receipt.Execution) proven.claim()).receipt();
             }
             if (receipt instanceof TransactionResult.Failed failed) {
-                throw OperatorException.failure(failed.code() + ": " + Failure.messageOf(failed)
+                throw OperatorException.failure(failed.code() + ": " + Ledger.SCHEMAS.message(failed)
                         + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
             return new Done(transaction.id(), height, (TransactionResult.Ok) receipt);
@@ -195,8 +196,8 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
 
     /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */
     static String advice(String code, PublicKey sender, List<Operation> operations) {
-        boolean needsGrant = code.equals(FailureCode.NOT_A_VALIDATOR.name())
-                && operations.stream().allMatch(Operation.Join.class::isInstance);
+        boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
+                && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
         return needsGrant
                 ? "; join once a quorum of the validators has signed its grant. See who has: quorate validator grant"
                         + " --account " + sender.address().toHex() + " --stake N"

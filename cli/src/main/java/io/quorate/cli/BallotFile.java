@@ -4,11 +4,11 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.PrivateFile;
-import io.quorate.ledger.Commitment;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.Operation;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.io.Console;
@@ -37,7 +37,7 @@ final class BallotValue {
             throw OperatorException.usage("--value and --value-file contradict each other: give one of them");
         }
         return value.or(() -> file.map(name -> FileErrors.firstLine(
-                        "cannot read the value from " + name, () -> terminal.read(name, 2 * Operation.MAX_VOTE_BYTES))))
+                        "cannot read the value from " + name, () -> terminal.read(name, 2 * QuorumOperation.MAX_VOTE_BYTES))))
                 .orElseGet(() -> ask(terminal));
     }
 

@@ -1,9 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Quoted;
-import io.quorate.ledger.Operation;
+import io.quorate.api.text.Quoted;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class CommitCommand extends ClientCommand {
         String instance = ballot.instance();
         String value = valueOption.read(terminal);
         var unused =
-                OperatorException.check("", () -> new Operation.CastVote(instance, decision, value, Optional.empty()));
+                OperatorException.check("", () -> new QuorumOperation.CastVote(instance, decision, value, Optional.empty()));
         Optional<AccountClient> account = signing.account(client, terminal);
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
@@ -51,7 +51,7 @@ final class CommitCommand extends ClientCommand {
         // ledger.md, Secret ballots: sends only the commitment, never the value or the nonce
         if (account.isPresent()) {
             AccountClient.Done done =
-                    account.get().perform(new Operation.CommitBallot(instance, decision, file.commitment()));
+                    account.get().perform(new QuorumOperation.CommitBallot(instance, decision, file.commitment()));
             return account.get().answer(decision, done);
         }
         return client.call(

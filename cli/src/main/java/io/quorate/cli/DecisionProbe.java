@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Quoted;
+import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Electorate;

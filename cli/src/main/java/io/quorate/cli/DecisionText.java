@@ -3,7 +3,7 @@ package io.quorate.cli;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.Quoted;
+import io.quorate.api.text.Quoted;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

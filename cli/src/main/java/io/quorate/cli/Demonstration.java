@@ -4,7 +4,7 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.Quoted;
+import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;

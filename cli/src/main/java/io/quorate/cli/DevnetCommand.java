@@ -52,6 +52,9 @@ final class DevnetCommand implements Callable<Integer> {
     @Mixin
     private SchemeOption votes = new SchemeOption();
 
+    @Mixin
+    private final NewModuleOptions modules = new NewModuleOptions();
+
     DevnetCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -66,7 +69,7 @@ final class DevnetCommand implements Callable<Integer> {
         }
         SignatureScheme scheme = votes.scheme();
         Path directory = directory();
-        Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme);
+        Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules);
         Thread stopper = new Thread(devnet::close, "devnet-stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try (devnet) {

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.api.module.LoadedChain;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
@@ -29,14 +30,15 @@ final class DiskCheck {
     }
 
     /** Prints the result; false if something is wrong. */
-    static boolean run(Terminal terminal, Path path, Genesis genesis, Optional<Pin> trusted) {
+    static boolean run(Terminal terminal, Path path, LoadedChain chain, Optional<Pin> trusted) {
+Genesis genesis = chain.genesis();
         SignatureScheme votes = Chains.votes(genesis);
         try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
                 RocksBlockStore store =
-                        RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
             trusted.ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
             DiskCheck check = new DiskCheck(terminal);
-            StoreCheck.Report report = StoreCheck.run(store, genesis, votes, trusted, check::show);
+            StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);
             FileSigningJournal.verify(base, genesis.chain());
             terminal.print("good: blocks " + report.from() + " to " + report.to() + " with " + report.transactions()
                     + " transactions and " + report.certificates() + " certificates, and the state with "

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.node.snapshot.Stores;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Durations;
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.RecordedEvidence;
+import io.quorate.chain.slashing.RecordedEvidence;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
@@ -184,7 +184,7 @@ final class ForensicsCommand implements Callable<Integer> {
         BasePath base = BasePath.openReadOnly(path);
         open.push(base);
         RocksBlockStore store =
-                RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+                Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT);
         open.push(store);
         return store;
     }

@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Durations;
-import io.quorate.client.Quoted;
-import io.quorate.client.ReceiptJson;
+import io.quorate.api.text.Quoted;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Receipt;

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.protocol.types.ModuleSpec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.text.Durations;
@@ -68,6 +69,7 @@ record GenesisCommand(Terminal terminal) {
                             description = "A development chain of the first N (1 to 6) public keys: alice, bob, ...")
                     Optional<Integer> development,
             @Mixin SchemeOption votes,
+@Mixin NewModuleOptions modules,
             @Option(names = "--time", paramLabel = "TIME", description = "Of the genesis block. Default: now.")
                     Optional<String> time,
             @Option(names = "--delta", defaultValue = "250ms", description = "Bound on delivery. Default: 250ms.")
@@ -103,22 +105,11 @@ record GenesisCommand(Terminal terminal) {
             throw OperatorException.usage(
                     "genesis new: a chain needs validators: give --validator, or --development N");
         }
-        Genesis genesis = new Genesis(
-                new ChainId(Hash.ZERO),
-                name,
-                forDevelopment,
-                time(time),
-                scheme.id(),
-                duration("--delta", delta),
-                duration("--block-interval", interval),
-                duration("--epoch-duration", epoch.orElse(forDevelopment ? "20s" : EPOCH)),
-                maxBytes.map(bytes -> new BlockLimits(bytes, maxTransactions, maxOperations))
+        Genesis genesis = new Genesis(new ChainId(Hash.ZERO), name, forDevelopment, time(time), scheme.id(), duration("--delta", delta), duration("--block-interval", interval), duration("--epoch-duration", epoch.orElse(forDevelopment ? "20s" : EPOCH)), maxBytes.map(bytes -> new BlockLimits(bytes, maxTransactions, maxOperations))
                         .orElseGet(() -> SchemeOption.widened(
-                                new BlockLimits(MAX_BLOCK_BYTES, maxTransactions, maxOperations), scheme)),
-                members);
+                                new BlockLimits(MAX_BLOCK_BYTES, maxTransactions, maxOperations), scheme)), members).withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
-        // Parsing the written file applies the same checks, with the same messages, as reading it later.
-        ChainId chain = GenesisFile.parse(bytes, "genesis new").chain();
+        ChainId chain = modules.check(bytes, "genesis new").chain();
         if (out.isEmpty()) {
             terminal.out().print(new String(bytes, StandardCharsets.UTF_8));
             return 0;
@@ -175,9 +166,7 @@ record GenesisCommand(Terminal terminal) {
                     .put("totalPower", total.units())
                     .put("quorum", total.leastQuorum().units())
                     .put("toleratedByzantine", total.toleratedByzantine().units());
-            node.set("validators", GenesisFormat.tree(genesis.members()));
-            node.set("staking", GenesisFormat.tree(genesis.staking()));
-            genesis.restart().ifPresent(restart -> node.set("restart", GenesisFormat.tree(restart)));
+node.setAll(GenesisFormat.tree(genesis).retain("validators", "staking", "modules", "restart"));
             terminal.print(CliJson.pretty(node));
             return 0;
         }
@@ -196,6 +185,9 @@ record GenesisCommand(Terminal terminal) {
                 + percent(staking.invalidProposalPenalty()) + " of the stake");
         terminal.print("leading     by stake" + (staking.reputation() ? " x reputation" : "")
                 + (staking.age() ? " x age" : ""));
+        for (ModuleSpec module : genesis.modules()) {
+            terminal.printf("module      %-12s version %d, %s", module.name(), module.version(), module.jar().map(jar -> "jar SHA-256 " + jar.hash()).orElse("built in"));
+        }
         for (Staking.Allotment allotment : staking.allotments()) {
             terminal.printf("allotment   stake %-8s account %s", allotment.stake(), allotment.account());
         }

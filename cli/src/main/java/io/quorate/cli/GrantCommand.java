@@ -4,11 +4,11 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.staking.Grant;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Operation.GrantStake;
+import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.protocol.types.VotingPower;

@@ -53,6 +53,9 @@ final class InspectCommand implements Callable<Integer> {
             description = "Where to serve, on this machine only. Default: ${DEFAULT-VALUE}.")
     private int port;
 
+    @Mixin
+    private final ModuleOption modules = new ModuleOption();
+
     InspectCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -65,7 +68,7 @@ final class InspectCommand implements Callable<Integer> {
         CountDownLatch stop = new CountDownLatch(1);
         Signals.on("TERM", stop::countDown);
         Signals.on("INT", stop::countDown);
-        try (StoppedNode node = StoppedNode.open(chain.genesis(), base.path());
+        try (StoppedNode node = StoppedNode.open(modules.load(chain.genesis()), base.path());
                 RpcServer server = serve(node)) {
             terminal.show(
                     "height " + node.consensus().head().height() + " is the last final block; serving it on http://"

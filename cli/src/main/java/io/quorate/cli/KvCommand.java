@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
-import io.quorate.client.Quoted;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.api.text.Quoted;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -67,7 +67,7 @@ final class KvCommand {
         JsonNode result = account.isPresent()
                 ? written(account.get()
                         .perform(OperatorException.check(
-                                "", () -> new Operation.PutValue(key, Bytes.ofText(value), Optional.empty()))))
+                                "", () -> new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))))
                 : client.call("kv.put", CliJson.object().put("key", key).put("value", value));
         if (!node.printed(result, terminal)) {
             terminal.show((result.path("created").asBoolean() ? "created " : "changed ") + Quoted.of(key) + " in block "
@@ -78,7 +78,7 @@ final class KvCommand {
 
     /** The result in the format of {@code kv.put}. */
     private static JsonNode written(AccountClient.Done done) {
-        Result.Put result = done.result(Result.Put.class);
+        KvResult.Put result = done.result(KvResult.Put.class);
         return CliJson.object()
                 .put("key", result.key())
                 .put("created", result.created())

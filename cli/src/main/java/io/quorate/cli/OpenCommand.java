@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.text.Durations;
 import io.quorate.client.QuorateClient;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;

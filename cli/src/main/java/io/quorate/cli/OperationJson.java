@@ -1,10 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumOperation;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -55,24 +57,24 @@ final class OperationJson {
 
     private Operation operation(String kind) {
         return switch (kind) {
-            case "registerInstance" -> new Operation.RegisterInstance(text("instanceId"));
-            case "openDecision" -> new Operation.OpenDecision(text("decision"), rules());
-            case "castVote" -> new Operation.CastVote(text("instanceId"), text("decision"), text("value"), total());
+            case "registerInstance" -> new QuorumOperation.RegisterInstance(text("instanceId"));
+            case "openDecision" -> new QuorumOperation.OpenDecision(text("decision"), rules());
+            case "castVote" -> new QuorumOperation.CastVote(text("instanceId"), text("decision"), text("value"), total());
             case "commitBallot" ->
-                new Operation.CommitBallot(text("instanceId"), text("decision"), Hash.of(hex("commitment")));
+                new QuorumOperation.CommitBallot(text("instanceId"), text("decision"), Hash.of(hex("commitment")));
             case "revealBallot" ->
-                new Operation.RevealBallot(text("instanceId"), text("decision"), text("value"), Bytes.of(hex("nonce")));
-            case "putValue" -> new Operation.PutValue(text("key"), utf8(text("value")), expected());
+                new QuorumOperation.RevealBallot(text("instanceId"), text("decision"), text("value"), Bytes.of(hex("nonce")));
+            case "putValue" -> new KvOperation.PutValue(text("key"), utf8(text("value")), expected());
             case "deleteValue" ->
-                new Operation.DeleteValue(text("key"), optionalText("expected").map(OperationJson::utf8));
-            case "pruneDecision" -> new Operation.PruneDecision(text("decision"));
+                new KvOperation.DeleteValue(text("key"), optionalText("expected").map(OperationJson::utf8));
+            case "pruneDecision" -> new QuorumOperation.PruneDecision(text("decision"));
             default ->
                 throw OperatorException.usage(
                         "there is no operation \"" + kind + "\": it is one of " + String.join(", ", KINDS));
         };
     }
 
-    private Optional<Operation.Expected> expected() {
+    private Optional<KvOperation.Expected> expected() {
         Optional<String> value = optionalText("expected");
         boolean absent = optional("absent")
                 .map(flag -> required("absent", "true or false", flag, flag.isBoolean()))
@@ -82,8 +84,8 @@ final class OperationJson {
             throw new IllegalArgumentException("\"absent\" and \"expected\" contradict each other");
         }
         return absent
-                ? Optional.of(new Operation.Expected.Absent())
-                : value.map(text -> new Operation.Expected.Present(utf8(text)));
+                ? Optional.of(new KvOperation.Expected.Absent())
+                : value.map(text -> new KvOperation.Expected.Present(utf8(text)));
     }
 
     private DecisionRules rules() {

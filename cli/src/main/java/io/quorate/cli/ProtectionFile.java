@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.json.Values;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -7,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -29,24 +31,10 @@ import java.util.TreeSet;
 
 /**
  * A validator's signing history on one chain, to be moved to another machine. Stored as a JSON object.
- *
- * <pre>
- *   format              quorate signing history 2
- *   chainId             64 hexadecimal digits
- *   validatorPublicKey  the validator's key, if the keystore has it
- *   floor               epoch, view: nothing is signed at or below this round
- *   signed              the votes above the floor, each with kind, epoch, view, parentView and blockId (not in
- *                       a nullify), validator (its index in the epoch's set), signature
- * </pre>
  */
 record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor, List<Vote> signed) {
-    static final String FORMAT = "quorate signing history 2";
+    static final String FORMAT = "quorate-signing-history-1";
 
-    /** Strict, because a second history or a second floor in the file must not be ignored. */
-    private static final ObjectReader READER = CliJson.mapper()
-            .reader()
-            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     ProtectionFile {
         signed = List.copyOf(signed);
@@ -82,27 +70,38 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
         return highest;
     }
 
-    ObjectNode toJson() {
-        ObjectNode json = CliJson.object().put("format", FORMAT).put("chainId", chain.toString());
-        validator.ifPresent(key -> json.put("validatorPublicKey", key.toHex()));
-        round(json.putObject("floor"), floor);
-        ArrayNode votes = json.putArray("signed");
-        for (Vote vote : signed) {
-            Subject subject = vote.subject();
-            ObjectNode entry = votes.addObject().put("kind", subject.kind().verb());
-            round(entry, subject.round());
-            if (subject.kind() != VoteKind.NULLIFY) {
-                entry.put("parentView", subject.parentView().number())
-                        .put("blockId", subject.block().toString());
-            }
-            entry.put("validator", vote.validator().number())
-                    .put("signature", vote.signature().toHex());
-        }
-        return json;
-    }
+private record Content(
+@Doc("the format of the file") @Values(oneOf = FORMAT) String format,
+@Doc("the chain") ChainId chainId,
+@Doc("the validator's key, if the keystore has it") Optional<PublicKey> validatorPublicKey,
+@Doc("nothing is signed at or below this round") Position floor,
+@Doc("the votes above the floor") List<SignedVote> signed) {}
 
-    private static void round(ObjectNode to, Round round) {
-        to.put("epoch", round.epoch().number()).put("view", round.view().number());
+private record Position(
+@Doc("of the round") @Values(min = 0) Epoch epoch,
+@Doc("of the round") @Values(min = 0) View view) {static Position of(Round round) { return new Position(round.epoch(), round.view()); }
+
+Round toRound() { return new Round(epoch, view); }}
+
+private record SignedVote(
+@Doc("of the vote") VoteKind kind,
+Position round,
+@Doc("absent in a nullify") @Values(min = 0) Optional<View> parentView,
+@Doc("absent in a nullify") Optional<BlockId> blockId,
+@Doc("its index in the epoch's set") @Values(min = 0) ValidatorIndex validator,
+@Doc("of the vote") Signature signature) {
+static SignedVote of(Vote vote) { Subject subject = vote.subject();
+Optional<Subject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
+return new SignedVote(subject.kind(), Position.of(subject.round()), ofBlock.map(Subject::parentView), ofBlock.map(Subject::block), vote.validator(), vote.signature()); }
+
+Vote toVote() { boolean nullify = kind == VoteKind.NULLIFY;
+if (parentView.isEmpty() != nullify || blockId.isEmpty() != nullify) { throw new IllegalArgumentException("a vote has parentView and blockId, unless it is a nullify"); }
+return new Vote(nullify ? Subject.nullify(round.toRound()) : new Subject(kind, round.toRound(), parentView.orElseThrow(), blockId.orElseThrow()), validator, signature); }
+}
+
+
+    ObjectNode toJson() {
+        return Json.of(new Content(FORMAT, chain, validator, Position.of(floor), signed.stream().map(SignedVote::of).toList()));
     }
 
     /**
@@ -111,82 +110,7 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
      * @throws IllegalArgumentException if any part of the file is wrong or unknown
      */
     static ProtectionFile parse(byte[] bytes) {
-        JsonNode json;
-        try {
-            json = READER.readTree(bytes);
-        } catch (java.io.IOException e) {
-            throw new IllegalArgumentException(
-                    "it is no JSON" + (e instanceof JsonProcessingException at ? ": " + at.getOriginalMessage() : ""),
-                    e);
-        }
-        keys(json, Set.of("format", "chainId", "validatorPublicKey", "floor", "signed"));
-        if (!FORMAT.equals(json.path("format").textValue())) {
-            throw new IllegalArgumentException("\"format\" is not \"" + FORMAT + "\"");
-        }
-        Optional<PublicKey> validator = json.has("validatorPublicKey")
-                ? Optional.of(PublicKey.fromHex(text(json, "validatorPublicKey")))
-                : Optional.empty();
-        keys(json.path("floor"), Set.of("epoch", "view"));
-        if (!json.path("signed").isArray()) {
-            throw new IllegalArgumentException("\"signed\" is not a list");
-        }
-        List<Vote> signed = new ArrayList<>();
-        json.path("signed").forEach(vote -> signed.add(vote(vote)));
-        return new ProtectionFile(
-                new ChainId(Hash.fromHex(text(json, "chainId"))), validator, round(json.path("floor")), signed);
-    }
-
-    private static Vote vote(JsonNode vote) {
-        keys(vote, Set.of("kind", "epoch", "view", "parentView", "blockId", "validator", "signature"));
-        return new Vote(
-                subject(vote),
-                new ValidatorIndex(Math.toIntExact(Math.min(Integer.MAX_VALUE, number(vote, "validator")))),
-                Signature.fromHex(text(vote, "signature")));
-    }
-
-    private static Subject subject(JsonNode vote) {
-        String verb = text(vote, "kind");
-        for (VoteKind kind : VoteKind.values()) {
-            if (kind.verb().equals(verb)) {
-                return kind == VoteKind.NULLIFY
-                        ? Subject.nullify(round(vote))
-                        : new Subject(
-                                kind,
-                                round(vote),
-                                new View(number(vote, "parentView")),
-                                new BlockId(Hash.fromHex(text(vote, "blockId"))));
-            }
-        }
-        throw new IllegalArgumentException("there is no vote of kind \"" + verb + "\"");
-    }
-
-    private static Round round(JsonNode json) {
-        return new Round(new Epoch(number(json, "epoch")), new View(number(json, "view")));
-    }
-
-    private static void keys(JsonNode json, Set<String> known) {
-        if (!json.isObject()) {
-            throw new IllegalArgumentException("an object is missing where " + new TreeSet<>(known) + " belong");
-        }
-        json.fieldNames().forEachRemaining(name -> {
-            if (!known.contains(name)) {
-                throw new IllegalArgumentException("unknown key \"" + name + "\"");
-            }
-        });
-    }
-
-    private static String text(JsonNode json, String name) {
-        if (!json.path(name).isTextual()) {
-            throw new IllegalArgumentException("\"" + name + "\" is missing or no text");
-        }
-        return json.path(name).textValue();
-    }
-
-    private static long number(JsonNode json, String name) {
-        JsonNode value = json.path(name);
-        if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0) {
-            throw new IllegalArgumentException("\"" + name + "\" is missing or no whole number");
-        }
-        return value.longValue();
+        Content content = Json.parse(Json.read(bytes), Content.class);
+        return new ProtectionFile(content.chainId, content.validatorPublicKey, content.floor.toRound(), content.signed.stream().map(SignedVote::toVote).toList());
     }
 }

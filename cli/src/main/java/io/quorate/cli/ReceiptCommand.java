@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.client.About;
-import io.quorate.client.ReceiptJson;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;

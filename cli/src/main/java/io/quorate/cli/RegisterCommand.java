@@ -1,8 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ final class RegisterCommand extends ClientCommand {
         if (account.isPresent()) {
             Operation operation = operation();
             AccountClient.Done done = account.get().perform(operation);
-            Result.Registered result = done.result(Result.Registered.class);
+            QuorumResult.Registered result = done.result(QuorumResult.Registered.class);
             return CliJson.object()
                     .put("registered", true)
                     .put("publicKey", result.publicKey().toHex())
@@ -49,7 +50,7 @@ final class RegisterCommand extends ClientCommand {
 
     private Operation operation() {
         try {
-            return new Operation.RegisterInstance(instance);
+            return new QuorumOperation.RegisterInstance(instance);
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage(e.getMessage() + ": \"" + instance + "\" is none");
         }

@@ -54,13 +54,16 @@ record RestartCommand(Terminal terminal) {
         @Mixin
         private final SnapshotTrustOptions trust = new SnapshotTrustOptions();
 
+    @Mixin
+    private final ModuleOption modules = new ModuleOption();
+
         SnapshotVerifier verifier() {
             return trust.verifier(Chains.load(chain));
         }
 
         ChainRestart open(SnapshotVerifier verifier, Path scratch) {
             try {
-                return FileErrors.explain("cannot read " + file, () -> ChainRestart.from(file, verifier, scratch));
+                return FileErrors.explain("cannot read " + file, () -> ChainRestart.from(file, modules.load(verifier.genesis()), verifier, scratch));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
             }

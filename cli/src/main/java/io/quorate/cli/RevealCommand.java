@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Quoted;
-import io.quorate.ledger.Operation;
+import io.quorate.api.text.Quoted;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
@@ -45,7 +45,7 @@ final class RevealCommand extends ClientCommand {
 
     @Override
     JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
-        var unused = OperatorException.check("", () -> new Operation.RegisterInstance(ballot.instance()));
+        var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
         Optional<AccountClient> account = signing.account(client, terminal);
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
@@ -64,7 +64,7 @@ final class RevealCommand extends ClientCommand {
                         : SecretBallot.ask(client, ballot.decision()));
         if (account.isPresent()) {
             AccountClient.Done done = account.get()
-                    .perform(new Operation.RevealBallot(
+                    .perform(new QuorumOperation.RevealBallot(
                             ballotFile.instance(), ballotFile.decision(), ballotFile.value(), ballotFile.nonce()));
             return account.get().answer(ballot.decision(), done);
         }

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.LedgerEntries;
+import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.client.QuorateClient;
-import io.quorate.client.Quoted;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.api.text.Quoted;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;

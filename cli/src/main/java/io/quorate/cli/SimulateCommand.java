@@ -4,7 +4,7 @@ import io.quorate.api.text.Nearest;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.fleet.RandomMix;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scenario.ScenarioException;
@@ -111,10 +111,10 @@ final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--scheme",
             paramLabel = "SCHEME",
-            defaultValue = Chain.SIMULATED,
+            defaultValue = ChainSettings.SIMULATED,
             description =
                     "Of the validators' signatures, as in genesis files. Default: simulated, which is much faster.")
-    private String scheme = Chain.SIMULATED;
+    private String scheme = ChainSettings.SIMULATED;
 
     @Option(
             names = "--mix",
@@ -179,7 +179,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private void checkScheme() {
-        if (!scheme.equals(Chain.SIMULATED) && SignatureSchemes.byId(scheme).isEmpty()) {
+        if (!scheme.equals(ChainSettings.SIMULATED) && SignatureSchemes.byId(scheme).isEmpty()) {
             throw OperatorException.usage("simulate: --scheme: there is no scheme \"" + Nearest.shortened(scheme)
                     + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
         }
@@ -299,7 +299,7 @@ final class SimulateCommand implements Callable<Integer> {
     private List<String> replayOptions() {
         List<String> options =
                 new ArrayList<>(List.of("--seed", Long.toString(seed), "--rounds", Long.toString(rounds())));
-        if (!scheme.equals(Chain.SIMULATED)) {
+        if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
         if (mix) {

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.api.module.LoadedChain;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;
@@ -92,7 +93,7 @@ record SnapshotCommand(Terminal terminal) {
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
                 RocksBlockStore store =
-                        RocksBlockStore.openReadOnly(source, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
             trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
             BlockHeader header =
                     FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));
@@ -152,10 +153,11 @@ record SnapshotCommand(Terminal terminal) {
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
+@Mixin ModuleOption modules,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
         SnapshotVerifier verifier = trust.verifier(chain.genesis());
-        BlockHeader header = restore(file, verifier, base.path());
+        BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, base.path());
         terminal.print(base.path() + " begins with the state of block " + header.height() + " (" + header.id()
                 + "), verified " + TrustedOption.from(verifier.start())
                 + "; start a node there, and it fetches the later blocks");
@@ -171,6 +173,7 @@ record SnapshotCommand(Terminal terminal) {
     int verify(
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
+@Mixin ModuleOption modules,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
         Genesis genesis = chain.genesis();
@@ -178,7 +181,7 @@ record SnapshotCommand(Terminal terminal) {
         Path temporary =
                 FileErrors.explain("cannot make a temporary directory", () -> Files.createTempDirectory("quorate-"));
         try {
-            BlockHeader header = restore(file, verifier, temporary);
+            BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary);
             terminal.print("valid: the whole state of block " + header.height() + " (" + header.id() + ") of chain "
                     + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
             TrustedOption.note(verifier.start(), terminal);
@@ -188,13 +191,13 @@ record SnapshotCommand(Terminal terminal) {
         }
     }
 
-    private static BlockHeader restore(Path file, SnapshotVerifier verifier, Path path) {
+    private static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, Path path) {
         try (BasePath base = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(base)) {
                 throw OperatorException.failure(path + " has blocks already: choose another --base-path");
             }
             FileSigningJournal.verify(base, verifier.genesis().chain());
-            return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, verifier, base));
+            return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, chain, verifier, base));
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } catch (IllegalArgumentException e) {

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
@@ -36,7 +36,7 @@ final class SnapshotTrustOptions {
     private Optional<BlockStore.Head> head(Path path, Genesis genesis) {
         try (BasePath base = BasePath.openReadOnly(path);
                 RocksBlockStore store =
-                        RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
             Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
             trusted.pin()
                     .filter(pin -> !pin.height().isAfter(head))

@@ -11,7 +11,7 @@ import io.quorate.simulator.fleet.FailedSeed;
 import io.quorate.simulator.fleet.Fleet;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.fleet.Shrinker;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +161,7 @@ final class Soak {
     private List<String> replayOptions(long seed) {
         List<String> options =
                 new ArrayList<>(List.of("--mix", "--seed", Long.toString(seed), "--rounds", Long.toString(views)));
-        if (!scheme.equals(Chain.SIMULATED)) {
+        if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
         return options;

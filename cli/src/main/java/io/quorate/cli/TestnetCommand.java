@@ -92,6 +92,9 @@ final class TestnetCommand implements Callable<Integer> {
     @Mixin
     private SchemeOption votes = new SchemeOption();
 
+    @Mixin
+    private final NewModuleOptions modules = new NewModuleOptions();
+
     TestnetCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -173,19 +176,8 @@ final class TestnetCommand implements Callable<Integer> {
 
     private byte[] genesis(List<Machine> machines) {
         Genesis model = Chains.load("local");
-        byte[] bytes = GenesisFile.write(new Genesis(
-                new ChainId(model.chain().hash()),
-                name,
-                false,
-                new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()),
-                votes.scheme().id(),
-                model.delta(),
-                model.blockInterval(),
-                GenesisCommand.duration("--epoch-duration", epoch),
-                SchemeOption.widened(model.limits(), votes.scheme()),
-                machines.stream().map(Machine::member).toList()));
-        // Parsing the written file applies the same checks, with the same messages, as reading it later.
-        GenesisFile.parse(bytes, "testnet");
+        byte[] bytes = GenesisFile.write(new Genesis(new ChainId(model.chain().hash()), name, false, new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()), votes.scheme().id(), model.delta(), model.blockInterval(), GenesisCommand.duration("--epoch-duration", epoch), SchemeOption.widened(model.limits(), votes.scheme()), machines.stream().map(Machine::member).toList()).withModules(modules.specs()));
+        modules.check(bytes, "testnet");
         return bytes;
     }
 
@@ -206,17 +198,18 @@ final class TestnetCommand implements Callable<Integer> {
             keystore.store(KeyPurpose.ACCOUNT.id(), machine.account(), passphrase.passphrase());
         }
         writeFile(machine.directory().resolve("genesis.json"), genesis);
-        writeFile(machine.directory().resolve("node.toml"), settings(machine, all));
+        writeFile(machine.directory().resolve("node.toml"), settings(machine, all, modules.copyTo(machine.directory())));
     }
 
-    private static byte[] settings(Machine machine, List<Machine> all) {
+    private static byte[] settings(Machine machine, List<Machine> all, List<String> jars) {
         List<String> others = all.stream()
                 .filter(other -> !other.name().equals(machine.name()))
                 .map(other -> "    \"" + other.address() + "\",\n")
                 .toList();
         return ("# " + machine.name() + ", run in this directory: quorate --config node.toml\n"
                         + "chain = \"genesis.json\"\n"
-                        + "name = \"" + machine.name() + "\"\n"
+                        + (jars.isEmpty() ? "" : "module = [\"" + String.join("\", \"", jars) + "\"]\n")
++ "name = \"" + machine.name() + "\"\n"
                         + "validator = true\n"
                         + "base-path = \"data\"\n"
                         + "passphrase-file = \"passphrase\"\n"

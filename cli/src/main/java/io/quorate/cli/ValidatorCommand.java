@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.chain.staking.StakingOperation;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,8 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.config.OperatorException;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,7 @@ final class ValidatorCommand {
         PublicKey key = votes.publicKey();
         byte[] statement = KeyProofs.join(account.chain(), account.account().publicKey(), key);
         Operation join = OperatorException.check(
-                "--name " + name + ": ", () -> new Operation.Join(name, key, votes.sign(statement)));
+                "--name " + name + ": ", () -> new StakingOperation.Join(name, key, votes.sign(statement)));
         return printPending(node, account, join, name + " votes");
     }
 
@@ -121,7 +122,7 @@ final class ValidatorCommand {
     int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new Operation.Leave(), "it votes no more");
+        return printPending(node, account, new StakingOperation.Leave(), "it votes no more");
     }
 
     @Command(
@@ -131,7 +132,7 @@ final class ValidatorCommand {
     int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new Operation.Unjail(), "it votes again");
+        return printPending(node, account, new StakingOperation.Unjail(), "it votes again");
     }
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */

@@ -2,7 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.ReceiptJson;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.client.Statement;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -62,6 +62,9 @@ final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Mixin
+    private final ModuleOption modules = new ModuleOption();
+
     VerifyCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -72,7 +75,7 @@ final class VerifyCommand implements Callable<Integer> {
             throw OperatorException.usage("verify: give a receipt's file, or --base-path DIR");
         }
         if (basePath.isPresent()) {
-            return DiskCheck.run(terminal, basePath.get(), Chains.load(chain), trusted.pin()) ? 0 : 1;
+            return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
         }
         Optional<Pin> pin = trusted.pin();
         Genesis genesis = Chains.load(chain);

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.Quoted;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.api.text.Quoted;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -50,7 +50,7 @@ final class VoteCommand extends ClientCommand {
         if (account.isPresent()) {
             return voted(account.get()
                     .perform(OperatorException.check(
-                            "", () -> new Operation.CastVote(instance, decision, value, total))));
+                            "", () -> new QuorumOperation.CastVote(instance, decision, value, total))));
         }
         ObjectNode parameters = CliJson.object()
                 .put("instanceId", instance)
@@ -67,7 +67,7 @@ final class VoteCommand extends ClientCommand {
 
     /** The result in the format of {@code system.quorum.vote}. */
     private static JsonNode voted(AccountClient.Done done) {
-        Result.Voted result = done.result(Result.Voted.class);
+        QuorumResult.Voted result = done.result(QuorumResult.Voted.class);
         ObjectNode answer = CliJson.object()
                 .put("voted", true)
                 .put("quorumReached", result.quorumReached())

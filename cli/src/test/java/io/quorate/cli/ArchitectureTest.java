@@ -80,7 +80,7 @@ class ArchitectureTest {
                 .resideInAPackage("io.quorate.protocol.receipt..")
                 .or(named(
                         "io.quorate.client.OfflineVerifier",
-                        "io.quorate.client.ReceiptJson",
+                        "io.quorate.api.receipt.ReceiptJson",
                         "io.quorate.client.Statement"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")

@@ -1,15 +1,15 @@
 package io.quorate.cli;
 
+import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.chain.staking.Slash;
-import io.quorate.chain.staking.SlashRecords;
+import io.quorate.chain.slashing.Slash;
+import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -17,7 +17,6 @@ import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.StoreServer;
 import io.quorate.protocol.codec.SigningBytes;
@@ -133,7 +132,7 @@ class ForensicsCommandTest {
                 new Epoch(1), genesis.id(), Height.ZERO, new BlockTime(0), Hash.ZERO, GENESIS.validators());
         try (BasePath base = BasePath.open(path);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.DEFAULT, new TreePages())) {
+                        Stores.open(base, GENESIS, RocksLimits.DEFAULT)) {
             store.commit(commit(genesis, StateChanges.NONE, Optional.of(start), List.of()));
             Block block = block(
                     new Height(1), genesis.id(), millis, transactions, StateTree.root(changes.over(store.state())));
@@ -185,7 +184,7 @@ class ForensicsCommandTest {
                 sender.publicKey(),
                 new Transaction.Salt(1, 2),
                 new BlockTime(1_000),
-                List.of(new Operation.SubmitEvidence(evidence).encode()));
+                List.of(new SubmitEvidence(evidence).encode()));
         Transaction transaction = draft.signed(sender.sign(draft.signingBytes()));
         Overlay state = new Overlay(key -> Optional.empty());
         SlashRecords.add(
@@ -260,7 +259,7 @@ class ForensicsCommandTest {
     }
 
     private StoreServer serve(Path basePath, BasePath base) {
-        RocksBlockStore store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.DEFAULT, new TreePages());
+        RocksBlockStore store = Stores.open(base, GENESIS, RocksLimits.DEFAULT);
         opened.add(store);
         return StoreServer.of(basePath.resolve("server"), GENESIS, store);
     }

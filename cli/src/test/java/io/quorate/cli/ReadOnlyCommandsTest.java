@@ -85,7 +85,7 @@ class ReadOnlyCommandsTest {
             }
         }
         // quorate inspect
-        StoppedNode.open(Chains.load("dev"), base()).close();
+        StoppedNode.open(LoadedChain.of(Chains.load("dev")), base()).close();
         assertThat(FileTrees.describe(watched)).containsExactlyElementsOf(before);
     }
 

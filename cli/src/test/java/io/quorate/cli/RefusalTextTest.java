@@ -1,11 +1,12 @@
 package io.quorate.cli;
 
+import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,12 +14,12 @@ class RefusalTextTest {
     @Test
     void aJoinWithoutStakeIsToldAboutItsGrant() {
         PublicKey key = DevelopmentKeys.EVE.validator().publicKey();
-        List<Operation> join = List.of(new Operation.Join("eve", key, Signature.of(new byte[64])));
+        List<Operation> join = List.of(new StakingOperation.Join("eve", key, Signature.of(new byte[64])));
 
         assertThat(AccountClient.advice("NOT_A_VALIDATOR", key, join))
                 .contains("quorate validator grant --account " + key.toHex());
         assertThat(AccountClient.advice("ALREADY_A_VALIDATOR", key, join)).isEmpty();
-        assertThat(AccountClient.advice("NOT_A_VALIDATOR", key, List.of(new Operation.Leave())))
+        assertThat(AccountClient.advice("NOT_A_VALIDATOR", key, List.of(new StakingOperation.Leave())))
                 .isEmpty();
     }
 }

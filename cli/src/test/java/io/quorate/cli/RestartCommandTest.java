@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
+import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -182,7 +182,7 @@ class RestartCommandTest {
 
     private static Transaction transaction(ChainId chain, String key) {
         return new TransactionBuilder(chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
-                .add(new Operation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
+                .add(new KvOperation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
     }
 

@@ -8,7 +8,7 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Scenario;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +43,7 @@ class SoakTest {
     private int soak(long first, int seeds, BiFunction<Scenario, RunObserver, RunResult> run)
             throws InterruptedException {
         int[] left = {seeds};
-        return new Soak(terminal, VIEWS, Chain.SIMULATED, false, Optional.of(directory), run)
+        return new Soak(terminal, VIEWS, ChainSettings.SIMULATED, false, Optional.of(directory), run)
                 .run(first, 1, () -> left[0]-- > 0);
     }
 

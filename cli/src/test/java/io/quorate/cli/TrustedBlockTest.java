@@ -2,7 +2,6 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -187,9 +186,9 @@ class TrustedBlockTest {
 
         History(String name, ValidatorSet second) {
             base = BasePath.open(directory.resolve(name));
-            store = RocksBlockStore.open(base, GENESIS.chain(), RocksLimits.SMALL, new TreePages());
+            store = Stores.open(base, GENESIS, RocksLimits.SMALL);
             store.commit(GenesisBlock.of(
-                    GENESIS, Ledger.of(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
+                    GENESIS, Ledger.chain(GENESIS, SignatureSchemes.ed25519(), SignatureSchemes.ed25519())));
             add(1, FOUNDER, second);
             add(2, second, second);
             joined = Pin.of(head());

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.api.json.UntrustedJson;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;

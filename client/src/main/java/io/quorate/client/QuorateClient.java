@@ -1,8 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
  * Signer signer = ed25519.signer(ed25519.generateSeed(new SecureRandom()));
  *
  * Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
- *         .add(new Operation.RegisterInstance("program-1"))
- *         .add(new Operation.CastVote("program-1", "deploy", "yes", Optional.of(1)))
+ *         .add(new QuorumOperation.RegisterInstance("program-1"))
+ *         .add(new QuorumOperation.CastVote("program-1", "deploy", "yes", Optional.of(1)))
  *         .sign(signer);
  * Submission submission = client.submit(transaction, Duration.ofSeconds(30));
  *
@@ -233,7 +234,7 @@ public record QuorateClient(RpcConnection connection) {
             int operation = (int) Math.min(count(receipt, "operation"), Transaction.MAX_OPERATIONS);
             try {
                 return new TransactionResult.Failed(
-                        id, operation, text(receipt, "code"), HexFormat.of().parseHex(text(receipt, "details")));
+                        id, operation, text(receipt, "module"), text(receipt, "code"), HexFormat.of().parseHex(text(receipt, "details")));
             } catch (IllegalArgumentException e) {
                 throw malformed("details");
             }

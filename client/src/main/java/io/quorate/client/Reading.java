@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;

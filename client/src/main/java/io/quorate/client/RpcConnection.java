@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.protocol.types.Height;

@@ -1,10 +1,12 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.text.Quoted;
+import io.quorate.ledger.Ledger;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.ledger.Failure;
 import io.quorate.ledger.decisions.Decision;
-import io.quorate.ledger.instances.Instance;
+import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -48,7 +50,7 @@ public final class Statement {
         out.put("kind", "transaction").put("name", receipt.transaction().toString());
         out.put("ok", receipt instanceof TransactionResult.Ok);
         if (receipt instanceof TransactionResult.Failed failed) {
-            out.put("code", failed.code()).put("message", Failure.messageOf(failed));
+            out.put("code", failed.code()).put("message", Ledger.SCHEMAS.message(failed));
         }
         return out;
     }
@@ -84,7 +86,7 @@ public final class Statement {
         TransactionResult receipt = ((Receipt.Execution) claim).receipt();
         if (receipt instanceof TransactionResult.Failed failed) {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
-                    + failed.operation() + ": " + Quoted.of(Failure.messageOf(failed)) + ")";
+                    + failed.operation() + ": " + Quoted.of(Ledger.SCHEMAS.message(failed)) + ")";
         }
         return "transaction " + receipt.transaction() + " was executed and succeeded";
     }

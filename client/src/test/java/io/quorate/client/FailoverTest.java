@@ -1,14 +1,14 @@
 package io.quorate.client;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
@@ -44,7 +44,7 @@ class FailoverTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Transaction transaction = new LedgerChain()
-            .transaction(DevelopmentKeys.ALICE.account().signer(), new Operation.RegisterInstance("a"));
+            .transaction(DevelopmentKeys.ALICE.account().signer(), new QuorumOperation.RegisterInstance("a"));
 
     /** @param calls the parameters of all calls except probes */
     private record Scripted(String url, List<JsonNode> calls) {}

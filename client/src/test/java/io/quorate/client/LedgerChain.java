@@ -1,5 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.protocol.types.ChainId;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.chain.Chain;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.window.Absence;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -8,10 +13,10 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.KeyProofs;
+import io.quorate.chain.staking.KeyProofs;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -60,7 +65,7 @@ final class LedgerChain {
 
     final byte[] genesisFile;
     final Genesis genesis;
-    private final Ledger ledger;
+    private final Chain ledger;
     final BlockStore store = new MemoryBlockStore();
     private ValidatorSet set;
 
@@ -71,31 +76,20 @@ final class LedgerChain {
     LedgerChain(DevelopmentKeys... first) {
         genesisFile = GenesisFormat.write(specification(first));
         genesis = GenesisFormat.parse(genesisFile, "the test's genesis");
-        ledger = Ledger.of(genesis, SCHEME, SCHEME);
+        ledger = Ledger.chain(genesis, SCHEME, SCHEME);
         store.commit(GenesisBlock.of(genesis, ledger));
         set = genesis.validators();
     }
 
     private static Genesis specification(DevelopmentKeys... first) {
         VotingPower stake = new VotingPower(100);
-        return new Genesis(
-                GenesisFormat.chainId(new byte[0]),
-                "ledger-chain",
-                true,
-                new BlockTime(1_735_689_600_000L),
-                SCHEME.id(),
-                Duration.ofMillis(250),
-                Duration.ofSeconds(1),
-                EPOCH,
-                new BlockLimits(1 << 20, 5_000),
-                Stream.of(first)
+        return new Genesis(new ChainId(Sha256.hash(new byte[0])), "ledger-chain", true, new BlockTime(1_735_689_600_000L), SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), EPOCH, new BlockLimits(1 << 20, 5_000), Stream.of(first)
                         .map(keys -> new Genesis.Member(
                                 keys.id(),
                                 keys.validator().publicKey(),
                                 keys.account().publicKey(),
                                 stake))
-                        .toList(),
-                new Staking(
+                        .toList()).withStaking(new Staking(
                         Staking.DEFAULT.equivocationPenalty(),
                         Staking.DEFAULT.invalidProposalPenalty(),
                         true,
@@ -103,7 +97,7 @@ final class LedgerChain {
                         Stream.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE)
                                 .map(keys ->
                                         new Staking.Allotment(keys.account().publicKey(), stake))
-                                .toList()));
+                                .toList())).withModules(Ledger.SPECS);
     }
 
     /** A signed transaction with these operations. */
@@ -129,7 +123,7 @@ final class LedgerChain {
     Operation join(DevelopmentKeys keys) {
         Signer votes = keys.validator().signer();
         byte[] statement = KeyProofs.join(genesis.chain(), keys.account().publicKey(), votes.publicKey());
-        return new Operation.Join(keys.id(), votes.publicKey(), votes.sign(statement));
+        return new StakingOperation.Join(keys.id(), votes.publicKey(), votes.sign(statement));
     }
 
     ValidatorSet set() {
@@ -216,7 +210,7 @@ final class LedgerChain {
             StateKey key = new LedgerEntries().key(kind, name).orElseThrow();
             return build(
                     snapshot.height(),
-                    new Receipt.Entry(kind, name, snapshot.get(key), new LedgerQueries(snapshot).prove(key)),
+                    new Receipt.Entry(kind, name, snapshot.get(key), new ChainQueries(snapshot).prove(key)),
                     from);
         }
     }
@@ -229,8 +223,8 @@ final class LedgerChain {
 
     Receipt unexecuted(TransactionId id, BlockTime expiry) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            LedgerQueries queries = new LedgerQueries(snapshot);
-            StateKey key = LedgerQueries.executedKey();
+            ChainQueries queries = new ChainQueries(snapshot);
+            StateKey key = ChainQueries.executedKey();
             return build(
                     snapshot.height(),
                     new Receipt.Unexecuted(

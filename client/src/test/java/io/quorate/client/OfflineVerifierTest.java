@@ -1,12 +1,16 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -40,21 +44,21 @@ class OfflineVerifierTest {
     }
 
     private static Operation vote(String instance, String value) {
-        return new Operation.CastVote(instance, "upgrade-7", value, Optional.of(3));
+        return new QuorumOperation.CastVote(instance, "upgrade-7", value, Optional.of(3));
     }
 
     private void decide() {
-        chain.block(chain.transaction(ALICE, new Operation.RegisterInstance("a"), vote("a", "yes")));
-        chain.block(chain.transaction(BOB, new Operation.RegisterInstance("b"), vote("b", "yes")));
+        chain.block(chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"), vote("a", "yes")));
+        chain.block(chain.transaction(BOB, new QuorumOperation.RegisterInstance("b"), vote("b", "yes")));
     }
 
     @Test
     void aDecisionIsProvenFromItsFirstVoteToItsResult() {
         assertThat(proven(receiptOfAnEmptyChain())).startsWith("there is no decision \"upgrade-7\", as of block 1 ");
-        chain.block(chain.transaction(ALICE, new Operation.RegisterInstance("a"), vote("a", "yes")));
+        chain.block(chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"), vote("a", "yes")));
         assertThat(proven(chain.receipt("decision", "upgrade-7")))
                 .startsWith("decision \"upgrade-7\" is OPEN with 1 vote, as of block 2 ");
-        chain.block(chain.transaction(BOB, new Operation.RegisterInstance("b"), vote("b", "yes")));
+        chain.block(chain.transaction(BOB, new QuorumOperation.RegisterInstance("b"), vote("b", "yes")));
         assertThat(proven(chain.receipt("decision", "upgrade-7")))
                 .startsWith("decision \"upgrade-7\" is DECIDED: \"yes\" with 2 votes, as of block 3 (")
                 .endsWith("final by power 300 of 300");
@@ -69,8 +73,8 @@ class OfflineVerifierTest {
     void aKeyAndAnInstanceAreProven() {
         chain.block(chain.transaction(
                 ALICE,
-                new Operation.RegisterInstance("a"),
-                new Operation.PutValue("colour", Bytes.ofText("bl\u00fce"), Optional.empty())));
+                new QuorumOperation.RegisterInstance("a"),
+                new KvOperation.PutValue("colour", Bytes.ofText("bl\u00fce"), Optional.empty())));
 
         assertThat(proven(chain.receipt("key", "colour"))).startsWith("key \"colour\" has the value \"bl\u00fce\"");
         assertThat(proven(chain.receipt("key", "colours"))).startsWith("there is no key \"colours\"");
@@ -81,8 +85,8 @@ class OfflineVerifierTest {
 
     @Test
     void aTransactionIsProvenToHaveSucceededOrFailed() {
-        Transaction good = chain.transaction(ALICE, new Operation.RegisterInstance("a"));
-        Transaction bad = chain.transaction(BOB, new Operation.RegisterInstance("a"));
+        Transaction good = chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"));
+        Transaction bad = chain.transaction(BOB, new QuorumOperation.RegisterInstance("a"));
         List<TransactionResult> receipts = chain.block(good, bad);
 
         assertThat(receipts.get(1)).isInstanceOf(TransactionResult.Failed.class);
@@ -100,7 +104,7 @@ class OfflineVerifierTest {
         for (int i = 0; i < 3; i++) {
             chain.block(chain.transaction(joining.get(i).account().signer(), chain.join(joining.get(i))));
             chain.endEpoch();
-            chain.block(chain.transaction(leaving.get(i).account().signer(), new Operation.Leave()));
+            chain.block(chain.transaction(leaving.get(i).account().signer(), new StakingOperation.Leave()));
             chain.endEpoch();
         }
         chain.endEpoch();

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.ledger.quorum.QuorumOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -72,7 +73,7 @@ class QuorateClientTest {
     }
 
     private Transaction transaction() {
-        return chain.transaction(DevelopmentKeys.ALICE.account().signer(), new Operation.RegisterInstance("a"));
+        return chain.transaction(DevelopmentKeys.ALICE.account().signer(), new QuorumOperation.RegisterInstance("a"));
     }
 
     @Test
@@ -100,7 +101,7 @@ class QuorateClientTest {
 
         assertThat(client().await(id, Optional.empty(), Duration.ofSeconds(20)))
                 .isEqualTo(new Submission.Final(
-                        id, new Height(9), new TransactionResult.Failed(id, 1, "NOT_FOUND", new byte[] {2})));
+                        id, new Height(9), new TransactionResult.Failed(id, 1, "kv", "NOT_FOUND", new byte[] {2})));
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.wait");
         assertThat(calls.get(0).path("params").path("id").asText()).isEqualTo(id.toString());
         assertThat(calls.get(0).path("params").path("timeoutMillis").asInt()).isEqualTo(20_000);

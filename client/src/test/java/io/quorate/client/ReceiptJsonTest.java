@@ -1,13 +1,15 @@
 package io.quorate.client;
 
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -46,19 +48,19 @@ class ReceiptJsonTest {
         Signer alice = DevelopmentKeys.ALICE.account().signer();
         Signer bob = DevelopmentKeys.BOB.account().signer();
         Transaction good = CHAIN.transaction(
-                alice, new Operation.PutValue("farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
-        Transaction bad = CHAIN.transaction(bob, new Operation.DeleteValue("farbe", Optional.empty()));
+                alice, new KvOperation.PutValue("farbe-\u00e4", Bytes.ofText("\"rot\"\n"), Optional.empty()));
+        Transaction bad = CHAIN.transaction(bob, new KvOperation.DeleteValue("farbe", Optional.empty()));
         CHAIN.block(good, bad);
         inclusion = CHAIN.receipt("key", "farbe-\u00e4");
         exclusion = CHAIN.receipt("decision", "no such");
         execution = CHAIN.receipt(good.id());
         failure = CHAIN.receipt(bad.id());
-        Transaction never = CHAIN.transaction(bob, new Operation.Leave());
+        Transaction never = CHAIN.transaction(bob, new StakingOperation.Leave());
         for (int minute = 0; minute < 4; minute++) {
             CHAIN.endEpoch();
             CHAIN.endEpoch();
             CHAIN.endEpoch();
-            CHAIN.block(CHAIN.transaction(alice, new Operation.DeleteValue("none", Optional.empty())));
+            CHAIN.block(CHAIN.transaction(alice, new KvOperation.DeleteValue("none", Optional.empty())));
         }
         unexecuted = CHAIN.unexecuted(never.id(), never.expiry());
         assertThat(((Receipt.Unexecuted) unexecuted.claim()).gaps()).hasSizeGreaterThan(2);
@@ -89,7 +91,7 @@ class ReceiptJsonTest {
 
         assertThat(json).startsWith("""
                         {
-                          "format": "quorate-receipt-2",
+                          "format": "quorate-receipt-1",
                           "claim": {
                             "kind": "decision",
                             "name": "no such",
@@ -133,7 +135,7 @@ class ReceiptJsonTest {
         LedgerChain chain = new LedgerChain(DevelopmentKeys.ALICE);
         chain.block(chain.transaction(DevelopmentKeys.DAVE.account().signer(), chain.join(DevelopmentKeys.DAVE)));
         chain.endEpoch();
-        chain.block(chain.transaction(DevelopmentKeys.ALICE.account().signer(), new Operation.Leave()));
+        chain.block(chain.transaction(DevelopmentKeys.ALICE.account().signer(), new StakingOperation.Leave()));
         chain.endEpoch();
         chain.endEpoch();
         chain.block();

@@ -243,7 +243,7 @@ public final class ByzantineNode implements Network {
                         timers,
                         store,
                         new MemorySigningJournal(disk, JOURNAL_IS_FULL_AT),
-                        Ledger.of(genesis, votes, transactions),
+                        Ledger.chain(genesis, votes, transactions),
                         VotingKeys.of(signer),
                         Optional.empty(),
                         new Observer() {}),

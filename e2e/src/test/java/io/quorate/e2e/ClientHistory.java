@@ -1,9 +1,12 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.ledger.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Reading;
@@ -11,8 +14,6 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -71,7 +72,7 @@ final class ClientHistory {
         String value = "v" + start;
         Transaction transaction = new TransactionBuilder(
                         chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(30)))
-                .add(new Operation.PutValue(key, Bytes.ofText(value), Optional.empty()))
+                .add(new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
         Optional<Submission.Final> answer = submit(client, transaction);
         writes.add(new Write(client, key, value, transaction, start, clock.incrementAndGet(), answer));
@@ -111,7 +112,7 @@ final class ClientHistory {
                     new KeyValueHistory.Question.Put(write.value(), new KeyValueHistory.Expected.Anything()),
                     write.start());
             write.answer()
-                    .map(done -> (Result.Put) Result.decode(
+                    .map(done -> (KvResult.Put) Ledger.result(
                             ((TransactionResult.Ok) done.receipt()).results().get(0)))
                     .ifPresent(put -> call.answer(
                             put.created() ? KeyValueHistory.Told.CREATED : KeyValueHistory.Told.DONE, write.end()));

@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -14,7 +15,6 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -142,7 +142,7 @@ class DecisionLoadTest {
             TransactionBuilder registration = new TransactionBuilder(CHAIN, expiry);
             for (int i = 0; i < INSTANCES_PER_CLIENT; i++) {
                 instances.add("voter-" + number + "-" + i);
-                registration.add(new Operation.RegisterInstance(instances.get(i)));
+                registration.add(new QuorumOperation.RegisterInstance(instances.get(i)));
             }
             submit(registration.sign(signer), nodes, random);
             for (int decision = 0; decision < DECISIONS; decision++) {
@@ -165,7 +165,7 @@ class DecisionLoadTest {
     private void vote(Cast vote, Signer signer, BlockTime expiry, List<QuorateClient> nodes, Random random)
             throws InterruptedException {
         Transaction transaction = new TransactionBuilder(CHAIN, expiry)
-                .add(new Operation.CastVote(vote.instance(), vote.decision(), vote.value(), Optional.of(TOTAL)))
+                .add(new QuorumOperation.CastVote(vote.instance(), vote.decision(), vote.value(), Optional.of(TOTAL)))
                 .sign(signer);
         String id = transaction.id().toString();
         cast.put(id, vote);

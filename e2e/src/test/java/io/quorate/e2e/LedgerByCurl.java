@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.Ledger;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -15,8 +16,8 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -64,7 +65,7 @@ final class LedgerByCurl implements AutoCloseable {
     private final AtomicInteger names = new AtomicInteger();
 
     private LedgerByCurl(Path directory, Path curl, byte[] genesis) throws Exception {
-        chain = GenesisFormat.chainId(genesis);
+        chain = GenesisFormat.parse(genesis, "genesis").chain();
         Path file = Files.write(directory.resolve("genesis.json"), genesis);
         testNetwork = new TestNetwork(directory, file.toString(), ALICE, BOB, CHARLIE);
         for (Member member : testNetwork.members()) {
@@ -99,15 +100,12 @@ final class LedgerByCurl implements AutoCloseable {
                     .put("accountKey", account.publicKey().toHex())
                     .put("stake", ALLOTTED);
         }
-        ObjectNode ledger = root.putObject("ledger")
-                .put("instances", INSTANCES)
-                .put("openDecisions", OPEN_DECISIONS)
-                .put("keys", KEYS)
-                .put("bytes", BYTES)
-                .put("retention", "1s");
-        ArrayNode weights = ledger.putArray("weights");
-        weights.addObject().put("key", SEVEN.publicKey().toHex()).put("weight", 7);
-        weights.addObject().put("key", HEAVY.publicKey().toHex()).put("weight", HEAVY_WEIGHT);
+        ArrayNode modules = root.putArray("modules");
+ObjectNode quorum = modules.addObject().put("name", "quorum").put("version", 1).putObject("settings").put("maxInstances", INSTANCES).put("maxOpenDecisions", OPEN_DECISIONS).put("maxBytes", BYTES).put("retentionMillis", 1_000);
+modules.addObject().put("name", "kv").put("version", 1).putObject("settings").put("maxKeys", KEYS).put("maxBytes", BYTES);
+        ArrayNode weights = quorum.putArray("weights");
+        weights.addObject().put("account", SEVEN.publicKey().toHex()).put("weight", 7);
+        weights.addObject().put("account", HEAVY.publicKey().toHex()).put("weight", HEAVY_WEIGHT);
         return root.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -208,7 +206,7 @@ final class LedgerByCurl implements AutoCloseable {
         assertThat(receipt.path("ok").asBoolean()).as(receipt.toString()).isTrue();
         List<Result> results = new ArrayList<>();
         receipt.path("results")
-                .forEach(result -> results.add(Result.decode(HexFormat.of().parseHex(result.asText()))));
+                .forEach(result -> results.add(Ledger.result(HexFormat.of().parseHex(result.asText()))));
         return results;
     }
 

@@ -1,22 +1,29 @@
 package io.quorate.e2e;
 
+import io.quorate.chain.ChainFailures;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.slashing.SlashingFailures;
+import io.quorate.chain.staking.StakingFailures;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -63,19 +70,19 @@ final class LedgerFailures {
     // ---- operations
 
     static Operation register(String instance) {
-        return new Operation.RegisterInstance(instance);
+        return new QuorumOperation.RegisterInstance(instance);
     }
 
     static Operation vote(String instance, String topic, String value) {
-        return new Operation.CastVote(instance, topic, value, Optional.empty());
+        return new QuorumOperation.CastVote(instance, topic, value, Optional.empty());
     }
 
     static Operation vote(String instance, String topic, String value, int total) {
-        return new Operation.CastVote(instance, topic, value, Optional.of(total));
+        return new QuorumOperation.CastVote(instance, topic, value, Optional.of(total));
     }
 
     static Operation put(String key, String value) {
-        return new Operation.PutValue(key, text(value), Optional.empty());
+        return new KvOperation.PutValue(key, text(value), Optional.empty());
     }
 
     static Bytes text(String text) {
@@ -84,7 +91,7 @@ final class LedgerFailures {
 
     static Operation open(
             String topic, Electorate electorate, QuorumKind quorum, Weighting weighting, BallotRule ballot) {
-        return new Operation.OpenDecision(topic, new DecisionRules(electorate, quorum, weighting, ballot));
+        return new QuorumOperation.OpenDecision(topic, new DecisionRules(electorate, quorum, weighting, ballot));
     }
 
     static Operation open(String topic, int total) {
@@ -115,27 +122,27 @@ final class LedgerFailures {
     }
 
     Operation commit(String instance, String topic, String value) {
-        return new Operation.CommitBallot(instance, topic, commitment(instance, topic, value));
+        return new QuorumOperation.CommitBallot(instance, topic, commitment(instance, topic, value));
     }
 
     static Operation reveal(String instance, String topic, String value) {
-        return new Operation.RevealBallot(instance, topic, value, nonce(instance));
+        return new QuorumOperation.RevealBallot(instance, topic, value, nonce(instance));
     }
 
     Operation join(String name, Signer account, Signer votes) {
         Signature proof = votes.sign(KeyProofs.join(ledger.chain(), account.publicKey(), votes.publicKey()));
-        return new Operation.Join(name, votes.publicKey(), proof);
+        return new StakingOperation.Join(name, votes.publicKey(), proof);
     }
 
     Operation rotation(Signer account, Signer old, Signer next) {
         byte[] statement = KeyProofs.rotation(ledger.chain(), account.publicKey(), old.publicKey(), next.publicKey());
-        return new Operation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
+        return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
     static Operation grant(String id, PublicKey account, long amount) {
         byte[] bytes =
                 Arrays.copyOf(Sha256.hash(id.getBytes(StandardCharsets.UTF_8)).toBytes(), 16);
-        return new Operation.GrantStake(Bytes.of(bytes), account, new VotingPower(amount));
+        return new StakingOperation.GrantStake(Bytes.of(bytes), account, new VotingPower(amount));
     }
 
     /** Evidence that a validator voted for two blocks in one round. */
@@ -146,7 +153,7 @@ final class LedgerFailures {
             BlockId id = new BlockId(Sha256.hash(new byte[] {block}));
             both[block] = cast(seat, votes, Subject.finalize(round, View.ZERO, id));
         }
-        return new Operation.SubmitEvidence(Evidence.of(both[0], both[1]).orElseThrow());
+        return new SubmitEvidence(Evidence.of(both[0], both[1]).orElseThrow());
     }
 
     /** Evidence that a validator voted for its own header with more transactions than genesis allows. */
@@ -170,7 +177,7 @@ final class LedgerFailures {
                 set,
                 set);
         Subject subject = Subject.notarize(new Round(epoch, new View(1_000_000)), View.ZERO, header.id());
-        return new Operation.SubmitEvidence(new Evidence.InvalidHeader(cast(seat, votes, subject), header));
+        return new SubmitEvidence(new Evidence.InvalidHeader(cast(seat, votes, subject), header));
     }
 
     private Vote cast(ObjectNode seat, Signer votes, Subject subject) {
@@ -215,7 +222,7 @@ final class LedgerFailures {
             }
             JsonNode receipt = ledger.receipt(sealed.sender(), operations);
             // The network was too slow for the deadline: try again.
-            if (!receipt.path("code").asText().equals(FailureCode.DEADLINE_PASSED.name())) {
+            if (!receipt.path("code").asText().equals(QuorumFailures.DEADLINE_PASSED.code())) {
                 LedgerByCurl.results(receipt);
                 return sealed;
             }
@@ -264,7 +271,7 @@ final class LedgerFailures {
             }
             case NO_SUCH_DECISION -> {
                 fails(code, sender, register(one), commit(one, topic, "yes"));
-                fails(code, sender, new Operation.PruneDecision(topic));
+                fails(code, sender, new QuorumOperation.PruneDecision(topic));
             }
             case RULES_MISMATCH -> {
                 // ledger.md, Decisions: a later, different total fails
@@ -279,7 +286,7 @@ final class LedgerFailures {
             case DEADLINE_PASSED ->
                 fails(code, sender, open(topic, 3, new BallotRule.Open(Optional.of(new BlockTime(1)))));
             case TOO_EARLY ->
-                fails(code, sender, register(one), vote(one, topic, "a"), new Operation.PruneDecision(topic));
+                fails(code, sender, register(one), vote(one, topic, "a"), new QuorumOperation.PruneDecision(topic));
             case TOO_LATE -> {
                 Sealed sealed = revealing(3, 2);
                 fails(code, sealed.sender(), commit(sealed.instance(2), sealed.topic(), "yes"));
@@ -296,8 +303,8 @@ final class LedgerFailures {
                         vote(two, topic, "a"));
             case NO_COMMITMENT, INVALID_REVEAL -> {
                 Sealed sealed = revealing(3, 2);
-                fails(FailureCode.NO_COMMITMENT, sealed.sender(), reveal(sealed.instance(2), sealed.topic(), "yes"));
-                fails(FailureCode.INVALID_REVEAL, sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "no"));
+                fails(QuorumFailures.NO_COMMITMENT, sealed.sender(), reveal(sealed.instance(2), sealed.topic(), "yes"));
+                fails(QuorumFailures.INVALID_REVEAL, sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "no"));
             }
             case ALREADY_VOTED -> {
                 fails(code, sender, register(one), vote(one, topic, "a"), vote(one, topic, "a"));
@@ -312,20 +319,20 @@ final class LedgerFailures {
                         open(topic, 1, secretUntilLater()),
                         commit(one, topic, "yes"),
                         commit(two, topic, "yes"));
-            case NO_SUCH_KEY -> fails(code, sender, new Operation.DeleteValue(one, Optional.empty()));
+            case NO_SUCH_KEY -> fails(code, sender, new KvOperation.DeleteValue(one, Optional.empty()));
             case VALUE_MISMATCH -> {
-                Optional<Operation.Expected> none = Optional.of(new Operation.Expected.Absent());
-                fails(code, sender, put(one, "a"), new Operation.PutValue(one, text("b"), none));
-                fails(code, sender, put(one, "a"), new Operation.DeleteValue(one, Optional.of(text("b"))));
+                Optional<KvOperation.Expected> none = Optional.of(new KvOperation.Expected.Absent());
+                fails(code, sender, put(one, "a"), new KvOperation.PutValue(one, text("b"), none));
+                fails(code, sender, put(one, "a"), new KvOperation.DeleteValue(one, Optional.of(text("b"))));
             }
             case NOT_A_VALIDATOR -> {
                 fails(code, sender, join("nobody", sender, ledger.newAccount()));
-                fails(code, sender, new Operation.Leave());
+                fails(code, sender, new StakingOperation.Leave());
                 fails(code, sender, grant(topic, sender.publicKey(), 1));
             }
             case CHANGE_PENDING -> fails(code, alice(), rotated(ledger.newAccount()), rotated(ledger.newAccount()));
             case ALREADY_A_VALIDATOR -> fails(code, alice(), join("alice", alice(), ledger.newAccount()));
-            case NOT_JAILED -> fails(code, alice(), new Operation.Unjail());
+            case NOT_JAILED -> fails(code, alice(), new StakingOperation.Unjail());
             case KEY_TAKEN -> fails(code, alice(), rotated(BOB.validator().signer()));
             case INVALID_KEY, INVALID_PROOF -> badKeys();
             case GRANT_MISMATCH ->
@@ -376,7 +383,7 @@ final class LedgerFailures {
     /** Evidence must be the only operation in its transaction. The check for malformed operations comes first. */
     private void evidenceInCompany(Signer sender) throws Exception {
         Operation evidence = equivocation(seat(), ALICE.validator().signer(), 1);
-        fails(FailureCode.MALFORMED_OPERATION, sender, new Operation.Leave(), evidence);
+        fails(ChainFailures.MALFORMED_OPERATION, sender, new StakingOperation.Leave(), evidence);
     }
 
     private ObjectNode seat() throws Exception {
@@ -385,10 +392,10 @@ final class LedgerFailures {
 
     private void badEvidence(Signer sender) throws Exception {
         Signer votes = ALICE.validator().signer();
-        fails(FailureCode.FUTURE_EVIDENCE, sender, equivocation(seat(), votes, 1_000_000));
+        fails(SlashingFailures.FUTURE_EVIDENCE, sender, equivocation(seat(), votes, 1_000_000));
         ObjectNode seat = seat();
         fails(
-                FailureCode.INVALID_EVIDENCE,
+                SlashingFailures.INVALID_EVIDENCE,
                 sender,
                 equivocation(seat, sender, seat.path("epoch").asLong()));
     }
@@ -397,11 +404,11 @@ final class LedgerFailures {
         byte[] noPoint = new byte[32];
         Arrays.fill(noPoint, (byte) 0xff);
         Signature none = Signature.of(new byte[64]);
-        fails(FailureCode.INVALID_KEY, alice(), new Operation.RotateKey(PublicKey.of(noPoint), none, none));
+        fails(StakingFailures.INVALID_KEY, alice(), new StakingOperation.RotateKey(PublicKey.of(noPoint), none, none));
         fails(
-                FailureCode.INVALID_PROOF,
+                QuorumFailures.INVALID_PROOF,
                 alice(),
-                new Operation.RotateKey(ledger.newAccount().publicKey(), none, none));
+                new StakingOperation.RotateKey(ledger.newAccount().publicKey(), none, none));
     }
 
     private void tooHeavy(String topic) throws Exception {
@@ -412,14 +419,14 @@ final class LedgerFailures {
             operations.add(register(heavy[i]));
         }
         operations.add(open(topic, Weighting.STAKE, heavy));
-        ledger.fails(FailureCode.WEIGHT_LIMIT.name(), LedgerByCurl.HEAVY, operations);
+        ledger.fails(QuorumFailures.WEIGHT_LIMIT.code(), LedgerByCurl.HEAVY, operations);
     }
 
     private void pruning(Signer sender, String instance, String topic) throws Exception {
         ledger.succeed(sender, List.of(register(instance), vote(instance, topic, "yes", 1)));
         ledger.await(ledger.now().plus(Duration.ofSeconds(2)));
-        Operation prune = new Operation.PruneDecision(topic);
-        fails(FailureCode.NOT_OWNER, ledger.newAccount(), prune);
-        fails(FailureCode.ALREADY_PRUNED, sender, prune, prune);
+        Operation prune = new QuorumOperation.PruneDecision(topic);
+        fails(QuorumFailures.NOT_INSTANCE_OWNER, ledger.newAccount(), prune);
+        fails(QuorumFailures.ALREADY_PRUNED, sender, prune, prune);
     }
 }

@@ -1,5 +1,12 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingResult;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -23,17 +30,16 @@ import static org.junit.jupiter.params.provider.EnumSource.Mode.EXCLUDE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.staking.Slash;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.LedgerFailures.Sealed;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -125,8 +131,8 @@ class LedgerTableTest {
             Result first = ledger().succeed(sender, register(instance));
             Result again = ledger().succeed(sender, register(instance));
 
-            assertThat(first).isEqualTo(new Result.Registered(instance, sender.publicKey(), true));
-            assertThat(again).isEqualTo(new Result.Registered(instance, sender.publicKey(), false));
+            assertThat(first).isEqualTo(new QuorumResult.Registered(instance, sender.publicKey(), true));
+            assertThat(again).isEqualTo(new QuorumResult.Registered(instance, sender.publicKey(), false));
             ledger().fails("INSTANCE_TAKEN", ledger().newAccount(), List.of(register(instance)));
             JsonNode known = alice().result("system.get_state", with("instanceId", instance))
                     .path("instance");
@@ -156,7 +162,7 @@ class LedgerTableTest {
 
             Result opened = ledger().succeed(sender, open(topic, 5));
 
-            assertThat(opened).isEqualTo(new Result.Opened(topic, 5, 3));
+            assertThat(opened).isEqualTo(new QuorumResult.Opened(topic, 5, 3));
             JsonNode state = ledger().decision(topic);
             assertThat(state.path("status").asText()).isEqualTo("OPEN");
             assertThat(state.path("opener").asText())
@@ -180,7 +186,7 @@ class LedgerTableTest {
 
             Result cast = ledger().succeed(sender, vote(instance, topic, "yes"));
 
-            assertThat(cast).isEqualTo(new Result.Voted(topic, 1, 2, Status.OPEN, Optional.empty()));
+            assertThat(cast).isEqualTo(new QuorumResult.Voted(topic, 1, 2, Status.OPEN, Optional.empty()));
             ledger().fails("ALREADY_VOTED", sender, List.of(vote(instance, topic, "no")));
             JsonNode votes = ledger().decision(topic).path("votes");
             // ledger.md, Decisions: kept with its instance, height and transaction id
@@ -206,7 +212,7 @@ class LedgerTableTest {
             assertThat(before.path("commitCount").asInt()).isEqualTo(3);
             assertThat(before.toString()).doesNotContain("yes");
             assertThat(last)
-                    .containsExactly(new Result.Voted(sealed.topic(), 3, 2, Status.DECIDED, Optional.of("yes")));
+                    .containsExactly(new QuorumResult.Voted(sealed.topic(), 3, 2, Status.DECIDED, Optional.of("yes")));
             ledger().fails(
                             "DECISION_CLOSED",
                             sealed.sender(),
@@ -217,20 +223,20 @@ class LedgerTableTest {
         void putValueAndDeleteValue() throws Exception {
             Signer owner = ledger().newAccount();
             String key = ledger().name("key");
-            Operation.Expected absent = new Operation.Expected.Absent();
-            Operation.Expected a = new Operation.Expected.Present(text("a"));
+            KvOperation.Expected absent = new KvOperation.Expected.Absent();
+            KvOperation.Expected a = new KvOperation.Expected.Present(text("a"));
 
-            Operation create = new Operation.PutValue(key, text("a"), Optional.of(absent));
-            assertThat(ledger().succeed(owner, create)).isEqualTo(new Result.Put(key, true));
-            Operation change = new Operation.PutValue(key, text("b"), Optional.of(a));
-            assertThat(ledger().succeed(owner, change)).isEqualTo(new Result.Put(key, false));
+            Operation create = new KvOperation.PutValue(key, text("a"), Optional.of(absent));
+            assertThat(ledger().succeed(owner, create)).isEqualTo(new KvResult.Put(key, true));
+            Operation change = new KvOperation.PutValue(key, text("b"), Optional.of(a));
+            assertThat(ledger().succeed(owner, change)).isEqualTo(new KvResult.Put(key, false));
 
             assertThat(alice().result("kv.get", with("key", key)).path("value").asText())
                     .isEqualTo("b");
             ledger().fails("VALUE_MISMATCH", owner, List.of(change));
             ledger().fails("NOT_OWNER", ledger().newAccount(), List.of(put(key, "c")));
-            Operation delete = new Operation.DeleteValue(key, Optional.of(text("b")));
-            assertThat(ledger().succeed(owner, delete)).isEqualTo(new Result.Deleted(key));
+            Operation delete = new KvOperation.DeleteValue(key, Optional.of(text("b")));
+            assertThat(ledger().succeed(owner, delete)).isEqualTo(new KvResult.Deleted(key));
             // A deleted key belongs to whoever writes it next.
             ledger().succeed(ledger().newAccount(), put(key, "d"));
         }
@@ -241,12 +247,12 @@ class LedgerTableTest {
             String topic = ledger().name("prune");
             String instance = ledger().name("sensor");
             ledger().succeed(opener, List.of(register(instance), vote(instance, topic, "yes", 1)));
-            Operation prune = new Operation.PruneDecision(topic);
+            Operation prune = new QuorumOperation.PruneDecision(topic);
             ledger().await(ledger().now().plus(Duration.ofSeconds(2)));
 
             Result pruned = ledger().succeed(opener, prune);
 
-            assertThat(pruned).isEqualTo(new Result.Pruned(topic));
+            assertThat(pruned).isEqualTo(new QuorumResult.Pruned(topic));
             JsonNode state = ledger().decision(topic);
             assertThat(state.path("pruned").asBoolean()).isTrue();
             assertThat(state.path("votes")).isEmpty();
@@ -269,18 +275,18 @@ class LedgerTableTest {
             awaitSeat(FINN, finns.publicKey());
 
             assertThat(ledger().succeed(ERIN, failures().rotation(ERIN, erinsFirst, erins)))
-                    .isEqualTo(new Result.Rotating(erins.publicKey()));
+                    .isEqualTo(new StakingResult.Rotating(erins.publicKey()));
             ObjectNode seat = awaitSeat(ERIN, erins.publicKey());
 
             Operation proposal = failures().invalidProposal(seat, erins);
             assertPunished(ERIN, ALLOTTED, proposal);
             ledger().fails("ALREADY_PUNISHED", ledger().newAccount(), List.of(proposal));
-            ledger().fails("JAILED", ERIN, List.of(new Operation.Leave()));
+            ledger().fails("JAILED", ERIN, List.of(new StakingOperation.Leave()));
             awaitNoSeat(ERIN);
-            ledger().fails("NO_STAKE", ERIN, List.of(new Operation.Unjail()));
+            ledger().fails("NO_STAKE", ERIN, List.of(new StakingOperation.Unjail()));
 
             grantByAll(ERIN, 2);
-            assertQueued(ERIN, new Operation.Unjail());
+            assertQueued(ERIN, new StakingOperation.Unjail());
             assertThat(awaitSeat(ERIN, erins.publicKey()).path("power").asLong())
                     .isEqualTo(2);
 
@@ -290,25 +296,25 @@ class LedgerTableTest {
             // 5% of the stake, rounded up
             assertPunished(FINN, 1, twoVotes);
             ledger().fails("ALREADY_PUNISHED", ledger().newAccount(), List.of(twoVotes));
-            ledger().fails("JAILED_FOR_GOOD", FINN, List.of(new Operation.Unjail()));
+            ledger().fails("JAILED_FOR_GOOD", FINN, List.of(new StakingOperation.Unjail()));
             JsonNode penalties = alice().result("consensus.evidence", Map.of()).path("penalties");
             assertThat(penalties).hasSize(2);
 
-            assertQueued(ERIN, new Operation.Leave());
+            assertQueued(ERIN, new StakingOperation.Leave());
             awaitNoSeat(ERIN);
             awaitNoSeat(FINN);
-            ledger().fails("NOT_A_VALIDATOR", ERIN, List.of(new Operation.Leave()));
+            ledger().fails("NOT_A_VALIDATOR", ERIN, List.of(new StakingOperation.Leave()));
         }
 
         private void assertPunished(Signer account, long penalty, Operation evidence) throws Exception {
-            Result.Punished punished = (Result.Punished) ledger().succeed(ledger().newAccount(), evidence);
+            Slashed punished = (Slashed) ledger().succeed(ledger().newAccount(), evidence);
             assertThat(punished.slashes())
                     .extracting(Slash::account, Slash::penalty)
                     .containsExactly(tuple(account.publicKey(), new VotingPower(penalty)));
         }
 
         private void assertQueued(Signer account, Operation operation) throws Exception {
-            assertThat(ledger().succeed(account, operation)).isInstanceOf(Result.InLine.class);
+            assertThat(ledger().succeed(account, operation)).isInstanceOf(StakingResult.Queued.class);
         }
 
         private ObjectNode awaitSeat(Signer account, PublicKey votes) throws Exception {
@@ -330,7 +336,7 @@ class LedgerTableTest {
         private void grantByAll(Signer account, long amount) throws Exception {
             Operation grant = grant(ledger().name("grant"), account.publicKey(), amount);
             for (DevelopmentKeys validator : List.of(ALICE, BOB, CHARLIE)) {
-                Result.Granted granted = (Result.Granted) ledger().succeed(account(validator), grant);
+                StakingResult.Granted granted = (StakingResult.Granted) ledger().succeed(account(validator), grant);
                 assertThat(granted.executed()).isEqualTo(validator == CHARLIE);
             }
             ledger().fails("ALREADY_GRANTED", account(ALICE), List.of(grant));
@@ -363,7 +369,7 @@ class LedgerTableTest {
             Signer sender = ledger().newAccount();
             String key = ledger().name("key");
 
-            ledger().fails("NOT_A_VALIDATOR", sender, List.of(put(key, "a"), new Operation.Leave()));
+            ledger().fails("NOT_A_VALIDATOR", sender, List.of(put(key, "a"), new StakingOperation.Leave()));
 
             assertThat(alice().error("kv.get", with("key", key)).path("code").asInt())
                     .isEqualTo(-32003);
@@ -434,12 +440,12 @@ class LedgerTableTest {
             ledger().fails("RULES_MISMATCH", sender, List.of(vote(instance[1], topic, "b", 2)));
             // An omitted total matches the fixed one. In a tie, the value that came first wins.
             assertThat(ledger().succeed(sender, vote(instance[1], topic, "b")))
-                    .isEqualTo(new Result.Voted(topic, 2, 2, Status.DECIDED, Optional.of("a")));
+                    .isEqualTo(new QuorumResult.Voted(topic, 2, 2, Status.DECIDED, Optional.of("a")));
             ledger().fails("DECISION_CLOSED", sender, List.of(vote(instance[2], topic, "b")));
             // 1 to 1,000
             String most = ledger().name("most");
             assertThat(ledger().succeed(sender, vote(instance[0], most, "a", 1_000)))
-                    .isEqualTo(new Result.Voted(most, 1, 501, Status.OPEN, Optional.empty()));
+                    .isEqualTo(new QuorumResult.Voted(most, 1, 501, Status.OPEN, Optional.empty()));
         }
 
         @Test
@@ -480,10 +486,10 @@ class LedgerTableTest {
 
                 for (int i = 1; i < votes; i++) {
                     assertThat(results.get(2 * i))
-                            .isEqualTo(new Result.Voted(topic, i, votes, Status.OPEN, Optional.empty()));
+                            .isEqualTo(new QuorumResult.Voted(topic, i, votes, Status.OPEN, Optional.empty()));
                 }
                 assertThat(results.get(2 * votes))
-                        .isEqualTo(new Result.Voted(topic, votes, votes, Status.DECIDED, Optional.of("yes")));
+                        .isEqualTo(new QuorumResult.Voted(topic, votes, votes, Status.DECIDED, Optional.of("yes")));
             }
         }
 
@@ -565,7 +571,7 @@ class LedgerTableTest {
             Result decided = ledger().succeed(SEVEN, vote(seven, topic, "heavy"));
 
             // Two of three have voted, and the value with the most weight wins.
-            assertThat(decided).isEqualTo(new Result.Voted(topic, 2, 2, Status.DECIDED, Optional.of("heavy")));
+            assertThat(decided).isEqualTo(new QuorumResult.Voted(topic, 2, 2, Status.DECIDED, Optional.of("heavy")));
         }
 
         @Test
@@ -616,8 +622,8 @@ class LedgerTableTest {
             Result first = ledger().succeed(sealed.sender(), reveal(sealed.instance(1), sealed.topic(), "no"));
             Result second = ledger().succeed(sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "yes"));
 
-            assertThat(first).isEqualTo(new Result.Voted(sealed.topic(), 1, 2, Status.REVEALING, Optional.empty()));
-            assertThat(second).isEqualTo(new Result.Voted(sealed.topic(), 2, 2, Status.DECIDED, Optional.of("yes")));
+            assertThat(first).isEqualTo(new QuorumResult.Voted(sealed.topic(), 1, 2, Status.REVEALING, Optional.empty()));
+            assertThat(second).isEqualTo(new QuorumResult.Voted(sealed.topic(), 2, 2, Status.DECIDED, Optional.of("yes")));
         }
 
         /** A commitment includes the name of its instance, so a copied commitment can never be revealed. */
@@ -630,19 +636,19 @@ class LedgerTableTest {
             String mine = instanceOf(owner);
             String copy = instanceOf(thief);
             String topic = ledger().name("copied");
-            Operation.CommitBallot commitment =
-                    (Operation.CommitBallot) failures().commit(mine, topic, "yes");
+            QuorumOperation.CommitBallot commitment =
+                    (QuorumOperation.CommitBallot) failures().commit(mine, topic, "yes");
             ledger().succeed(owner, List.of(open(topic, 3, secret), commitment));
-            ledger().succeed(thief, new Operation.CommitBallot(copy, topic, commitment.commitment()));
+            ledger().succeed(thief, new QuorumOperation.CommitBallot(copy, topic, commitment.commitment()));
             ledger().await(commits);
-            Operation.RevealBallot reveal = (Operation.RevealBallot) reveal(mine, topic, "yes");
+            QuorumOperation.RevealBallot reveal = (QuorumOperation.RevealBallot) reveal(mine, topic, "yes");
             ledger().succeed(owner, reveal);
 
             // This holds even though the value and the nonce are public by now.
             ledger().fails(
                             "INVALID_REVEAL",
                             thief,
-                            List.of(new Operation.RevealBallot(copy, topic, "yes", reveal.nonce())));
+                            List.of(new QuorumOperation.RevealBallot(copy, topic, "yes", reveal.nonce())));
             assertThat(ledger().decision(topic).path("voteCount").asInt()).isEqualTo(1);
         }
 
@@ -651,11 +657,11 @@ class LedgerTableTest {
             Signer sender = ledger().newAccount();
             String instance = instanceOf(sender);
             String topic = ledger().name("deadline");
-            Operation.OpenDecision open;
+            QuorumOperation.OpenDecision open;
             BlockTime deadline;
             do {
                 deadline = ledger().now().plus(Duration.ofMillis(1_500));
-                open = (Operation.OpenDecision) open(topic, 3, new BallotRule.Open(Optional.of(deadline)));
+                open = (QuorumOperation.OpenDecision) open(topic, 3, new BallotRule.Open(Optional.of(deadline)));
             } while (!ledger().receipt(sender, List.of(open)).path("ok").asBoolean());
 
             ledger().await(deadline);
@@ -949,7 +955,7 @@ class LedgerTableTest {
             assertThat(byHeight.path("stateRoot")).isEqualTo(head.path("stateRoot"));
             // Two of three validators are a quorum.
             assertThat(certificate.path("signers").size()).isGreaterThanOrEqualTo(2);
-            assertThat(receipt.path("format").asText()).isEqualTo("quorate-receipt-2");
+            assertThat(receipt.path("format").asText()).isEqualTo("quorate-receipt-1");
             assertThat(receipt.path("steps")).isNotEmpty();
         }
 

@@ -1,18 +1,18 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
@@ -436,8 +436,8 @@ class LyingNodeTest {
         String instance = name("program");
         String topic = name("topic");
         Transaction transaction = new TransactionBuilder(GENESIS.chain(), client.expiry(Duration.ofMinutes(2)))
-                .add(new Operation.RegisterInstance(instance))
-                .add(new Operation.CastVote(instance, topic, "yes", Optional.of(1)))
+                .add(new QuorumOperation.RegisterInstance(instance))
+                .add(new QuorumOperation.CastVote(instance, topic, "yes", Optional.of(1)))
                 .sign(DAVE.account().signer());
         client.submit(transaction, Duration.ofSeconds(30));
         About about = new About.Decision(topic);

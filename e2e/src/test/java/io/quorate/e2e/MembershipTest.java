@@ -1,16 +1,17 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
@@ -187,7 +188,7 @@ class MembershipTest {
         int count = 0;
         while (!ended.get()) {
             count++;
-            Operation put = new Operation.PutValue("load", Bytes.of(new byte[] {(byte) count}), Optional.empty());
+            Operation put = new KvOperation.PutValue("load", Bytes.of(new byte[] {(byte) count}), Optional.empty());
             Submission answer = node.submit(
                     new TransactionBuilder(chain, node.expiry(Duration.ofMinutes(5)))
                             .add(put)

@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
@@ -10,7 +11,6 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -32,8 +32,8 @@ public final class VoteAndVerify {
 
         // Both operations take effect, or neither.
         Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
-                .add(new Operation.RegisterInstance("program-1"))
-                .add(new Operation.CastVote("program-1", "deploy", "yes", Optional.of(1)))
+                .add(new QuorumOperation.RegisterInstance("program-1"))
+                .add(new QuorumOperation.CastVote("program-1", "deploy", "yes", Optional.of(1)))
                 .sign(signer);
         Submission submission = client.submit(transaction, Duration.ofSeconds(30));
         System.out.println("the node says: " + submission);

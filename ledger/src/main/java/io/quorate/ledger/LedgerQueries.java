@@ -1,32 +1,26 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.staking.ConsensusKeys;
-import io.quorate.chain.staking.Grant;
-import io.quorate.chain.staking.Slash;
-import io.quorate.chain.staking.SlashRecords;
-import io.quorate.chain.staking.StakeTotals;
-import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.chain.state.Bytes;
-import io.quorate.chain.state.StateTree;
-import io.quorate.chain.window.Absence;
-import io.quorate.chain.window.Periods;
-import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.ledger.values.KvModule;
+import io.quorate.ledger.proto.KvProto;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.store.TableKeys;
+import io.quorate.chain.store.TableReader;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.accounts.Summary;
-import io.quorate.ledger.accounts.Usage;
-import io.quorate.ledger.decisions.Ballot;
+import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Opening;
 import io.quorate.ledger.decisions.Rules;
-import io.quorate.ledger.decisions.SealedBallot;
-import io.quorate.ledger.instances.Instance;
+import io.quorate.ledger.ballots.SealedBallot;
+import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -38,8 +32,8 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
- * Reads decisions, instances, values and validators from a state. As thread-safe as the state. Each call reads a
- * bounded number of entries, except {@link #absence}. Malformed names are not found; they cause no exception.
+ * Reads decisions, instances and values from a state. As thread-safe as the state. Each call reads a bounded number of
+ * entries. Malformed names are not found; they cause no exception.
  */
 public record LedgerQueries(ReadableState state) {
     /** Maximum number of entries in a page. */
@@ -106,99 +100,39 @@ public record LedgerQueries(ReadableState state) {
      * @param now the time of the state's last block or later; deadlines up to this time have passed
      */
     public Optional<DecisionView> decision(String topic, BlockTime now) {
-        return ifWellFormed(() -> Texts.topic(topic))
-                .flatMap(name -> Decisions.find(state, name))
+        return Decisions.find(tables(), topic)
                 .map(decision -> view(decision, now));
     }
 
     public Optional<InstanceView> instance(String id) {
-        return ifWellFormed(() -> Texts.instanceId(id))
-                .flatMap(name -> Instance.find(state, name))
+        return Instance.find(tables(), id)
                 .map(found -> new InstanceView(found.id(), found.key(), found.height(), found.transaction()));
     }
 
     /** The value of a key of the store. */
     public Optional<ValueView> value(String key) {
-        return ifWellFormed(() -> Texts.key(key))
-                .flatMap(name -> StoredValue.find(state, name))
+        return StoredValue.find(tables(), key)
                 .map(found -> new ValueView(key, found.value(), found.owner(), found.height()));
     }
 
-    public Optional<ValidatorAccount> validator(PublicKey account) {
-        return ValidatorAccount.find(state, account);
-    }
 
-    /** The account that a consensus key belongs to, also after it was rotated away. */
-    public Optional<ValidatorAccount> validatorOf(PublicKey consensusKey) {
-        return ConsensusKeys.owner(state, consensusKey).map(account -> ValidatorAccount.get(state, account));
-    }
 
-    /**
-     * The epoch in which the waiting change of an account begins, as the activation queue stands now. Contains no
-     * changes that begin in the far future.
-     */
-    public SortedMap<PublicKey, Epoch> pendingChanges() {
-        return ActivationForecast.of(state);
-    }
 
-    /** The grant of stake with this id, if a validator has signed it. */
-    public Optional<Grant> grant(Bytes id) {
-        return Grant.find(state, id);
-    }
 
-    /** Sums over all accounts with stake. */
-    public StakeTotals stakeTotals() {
-        return StakeTotals.of(state);
-    }
 
-    /**
-     * All accounts with stake, validators or not, in the order of their creation.
-     *
-     * @param skip number of accounts to skip
-     * @param limit maximum number of entries, capped at {@link #MAX_PAGE}
-     * @throws IllegalArgumentException if one is negative
-     */
-    public List<ValidatorAccount> validators(long skip, int limit) {
-        requirePage(skip, limit);
-        List<ValidatorAccount> page = new ArrayList<>();
-        for (long number = skip; page.size() < Math.min(limit, MAX_PAGE); number++) {
-            Optional<ValidatorAccount> account = StakeTotals.accountAt(state, number);
-            if (account.isEmpty()) {
-                break;
-            }
-            page.add(account.get());
-        }
-        return page;
-    }
 
-    public long slashCount() {
-        return SlashRecords.count(state);
-    }
 
-    /**
-     * Penalties from the latest to the oldest.
-     *
-     * @param skip number of entries to skip
-     * @param limit maximum number of entries, capped at {@link #MAX_PAGE}
-     * @throws IllegalArgumentException if one is negative
-     */
-    public List<Slash> slashes(long skip, int limit) {
-        requirePage(skip, limit);
-        List<Slash> page = new ArrayList<>();
-        long number = slashCount() - 1 - skip;
-        for (; number >= 0 && page.size() < Math.min(limit, MAX_PAGE); number--) {
-            page.add(SlashRecords.at(state, number)
-                    .orElseThrow(() -> new IllegalStateException("a penalty of the order is missing")));
-        }
-        return page;
-    }
 
     public Usage usage(PublicKey sender) {
-        return Usage.of(state, sender);
+        QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, sender.toHex());
+KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, sender.toHex());
+return new Usage(quorum.getInstances(), quorum.getOpenDecisions(), values.getKeys(), quorum.getBytes() + values.getBytes());
     }
 
     public Summary summary() {
-        return Summary.of(state);
+        QuorumProto.Totals totals = tables().getOrDefault(QuorumTables.TOTALS, "");
+long keys = tables().getOrDefault(KvModule.TOTALS, "").getKeys();
+return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances(), keys);
     }
 
     /**
@@ -214,8 +148,7 @@ public record LedgerQueries(ReadableState state) {
         List<DecisionSummary> page = new ArrayList<>();
         long number = summary().decisions() - 1 - skip;
         for (; number >= 0 && page.size() < Math.min(limit, MAX_PAGE); number--) {
-            page.add(Decisions.topicAt(state, number)
-                    .flatMap(topic -> Decisions.find(state, topic))
+            page.add(Decisions.at(tables(), number)
                     .map(decision -> summaryOf(decision, now))
                     .orElseThrow(() -> new IllegalStateException("a decision of the order is missing")));
         }
@@ -228,47 +161,28 @@ public record LedgerQueries(ReadableState state) {
         }
     }
 
-    /** Proves against the state root in a block's header the value of an entry, or its absence. */
-    public SparseMerkleProof prove(StateKey key) {
-        return StateTree.prove(state, key);
-    }
 
-    /** Key of a decision's entry, for proofs. The entry's bytes are {@link Decision#toBytes()}. */
+    /** Key of a decision's entry, for proofs. {@link Decision#fromBytes} decodes it. */
     public static StateKey decisionKey(String topic) {
-        return Decisions.keyOf(topic);
+        return TableKeys.of(QuorumTables.DECISIONS, topic);
     }
 
-    /** Key of an instance's entry, for proofs. The entry's bytes are {@link Instance#toBytes()}. */
+    /** Key of an instance's entry, for proofs. {@link Instance#fromBytes} decodes it. */
     public static StateKey instanceKey(String id) {
-        return Instance.keyOf(id);
+        return TableKeys.of(QuorumTables.INSTANCES, id);
     }
 
-    /** Key of the entry of a stored value, for proofs. The entry's bytes are {@link StoredValue#toBytes()}. */
+    /** Key of the entry of a stored value, for proofs. {@link StoredValue#fromBytes} decodes it. */
     public static StateKey valueKey(String key) {
-        return StoredValue.keyOf(key);
+        return TableKeys.of(KvModule.VALUES, key);
     }
 
-    /**
-     * Key of the entry that commits to the recently executed transactions, for proofs. The entry's bytes are {@link
-     * Periods#toBytes()}.
-     */
-    public static StateKey executedKey() {
-        return Periods.key();
-    }
 
-    /**
-     * Proves that a transaction was not executed and never will be. Reads the ids of all transactions executed within
-     * about an hour.
-     */
-    public Absence absence(TransactionId id, BlockTime expiry) {
-        return Absence.of(state, id, expiry);
-    }
 
     private DecisionView view(Decision decision, BlockTime now) {
-        List<SealedBallot> sealed = Decisions.sealedBallots(state, decision);
-        List<Ballot> votes = decision.rules().isSecret()
-                ? sealed.stream().flatMap(ballot -> ballot.opened().stream()).toList()
-                : Decisions.ballots(state, decision);
+        List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
+        List<SealedBallot> sealed = decision.rules().isSecret() ? ballots.stream().map(SealedBallot::of).toList() : List.of();
+        List<Ballot> votes = ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
         Map<String, Long> weights = new LinkedHashMap<>();
         votes.forEach(vote -> weights.merge(vote.value(), vote.weight(), Math::addExact));
         List<Tally> tally = new ArrayList<>();
@@ -281,7 +195,7 @@ public record LedgerQueries(ReadableState state) {
                 decision.voteCount(),
                 votes,
                 sealed,
-                Decisions.electors(state, decision),
+                Decisions.electors(tables(), decision),
                 tally,
                 decision.result(now),
                 decision.closing(),
@@ -300,11 +214,7 @@ public record LedgerQueries(ReadableState state) {
                 decision.pruned());
     }
 
-    private static Optional<String> ifWellFormed(Supplier<String> check) {
-        try {
-            return Optional.of(check.get());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
+private StateReader tables() {
+return new TableReader(state);
+}
 }

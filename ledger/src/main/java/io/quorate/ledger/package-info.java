@@ -1,26 +1,13 @@
 /**
- * The ledger: the application that executes the finalized transactions. See ledger.md.
- *
- * <p>Execution is a pure function of (state, block): no clock, no randomness, no unordered iteration, no storage. It
- * does not depend on networking, disks or consensus views.
+ * The built-in modules. See ledger.md.
  *
  * <pre>
- *   Ledger (the Application)
- *     BlockExecutor              the steps of a block, under its work limit
- *     DecisionUpkeep             runs first in a block: closes overdue decisions, drops pruned votes
- *     TransactionExecutor        applies all operations of a transaction, or none
- *       InstanceRules, ValueRules                one class for each group of operations, with the checks in order
- *       OpeningRules, VoteRules, SecretBallotRules
- *       StakingRules, GrantRules, EvidenceRules
- *         decisions, instances, values, accounts, validators, window     the entries and their storage
- *           state                                             overlay, key space, sparse Merkle tree
- *             work                                            prices and the meter
- *     EpochEnd                   runs last in an epoch's last block: scores and the next validator set
- *   LedgerQueries                                read access to the same entries
+ *   quorum, decisions, ballots    the module "quorum": its rules, its state, and its votes
+ *   values                        the module "kv"
  * </pre>
  *
- * <p>The encodings of operations, results and failures, and the prices, are part of the chain's format. May depend
- * on protocol's port, types, codec and ingress, and crypto.
+ * <p>Of the chain, these packages use only its public interface, {@code io.quorate.chain.module}. This package has no rules:
+ * it lists the modules, and reads their state for nodes and tests.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.ledger;

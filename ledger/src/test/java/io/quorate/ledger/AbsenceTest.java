@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.ChainQueries;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +9,7 @@ import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -30,7 +31,7 @@ class AbsenceTest {
     private final LedgerTestChain chain = LedgerTestChain.fresh();
 
     private Absence absence(Transaction transaction) {
-        return new LedgerQueries(chain.state()).absence(transaction.id(), transaction.expiry());
+        return new ChainQueries(chain.state()).absence(transaction.id(), transaction.expiry());
     }
 
     private void pass(Duration time) {
@@ -57,10 +58,10 @@ class AbsenceTest {
 
     /** Verifies the proofs like a client, which has only the bytes of the entry and the proofs. */
     private boolean isProvenAbsent(TransactionId id, BlockTime expiry, List<SparseMerkleProof> gaps) {
-        byte[] entry = chain.state().get(LedgerQueries.executedKey()).orElseThrow();
-        assertThat(new LedgerQueries(chain.state())
-                        .prove(LedgerQueries.executedKey())
-                        .includes(chain.root(), LedgerQueries.executedKey().toBytes(), entry))
+        byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
+        assertThat(new ChainQueries(chain.state())
+                        .prove(ChainQueries.executedKey())
+                        .includes(chain.root(), ChainQueries.executedKey().toBytes(), entry))
                 .isTrue();
         Optional<List<Hash>> roots = Periods.fromBytes(entry).roots(expiry);
         if (roots.isEmpty() || roots.get().size() != gaps.size()) {
@@ -136,7 +137,7 @@ class AbsenceTest {
     void hoursWithoutTransactionsNeedFewPeriods() {
         pass(Duration.ofHours(12));
 
-        byte[] entry = chain.state().get(LedgerQueries.executedKey()).orElseThrow();
+        byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
         assertThat(Periods.fromBytes(entry).closed()).hasSizeBetween(2, 4);
     }
 
@@ -156,7 +157,7 @@ class AbsenceTest {
             chain.block(time, transactions);
             executed.add(transactions.get(block));
         }
-        byte[] entry = chain.state().get(LedgerQueries.executedKey()).orElseThrow();
+        byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
         List<Periods.Period> closed = Periods.fromBytes(entry).closed();
         assertThat(closed.stream().map(Periods.Period::end)).endsWith(time, time);
         assertThat(absence(never)).isInstanceOf(Absence.TooEarly.class);
@@ -216,7 +217,7 @@ class AbsenceTest {
     void periodsAreDecodedAndMalformedBytesAreRefused() {
         chain.block(chain.transaction(ANNA, OPERATION));
         pass(Duration.ofMinutes(5));
-        byte[] entry = chain.state().get(LedgerQueries.executedKey()).orElseThrow();
+        byte[] entry = chain.state().get(ChainQueries.executedKey()).orElseThrow();
 
         assertThat(Periods.fromBytes(entry).toBytes()).isEqualTo(entry);
         SplittableRandom random = new SplittableRandom(1);

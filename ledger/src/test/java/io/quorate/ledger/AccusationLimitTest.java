@@ -1,10 +1,11 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Operation.Leave;
-import io.quorate.ledger.Operation.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
@@ -45,7 +46,7 @@ class AccusationLimitTest {
         assertThat(chain.outcome(accusations(Application.MAX_ACCUSATIONS + 1)))
                 .isInstanceOfSatisfying(
                         Application.Outcome.Invalid.class,
-                        it -> assertThat(it.refusal().code()).isEqualTo(Ledger.TOO_MANY_ACCUSATIONS));
+                        it -> assertThat(it.refusal().code()).isEqualTo(Chain.TOO_MANY_ACCUSATIONS));
     }
 
     @Test

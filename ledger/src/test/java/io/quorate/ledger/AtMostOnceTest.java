@@ -1,14 +1,16 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
+import io.quorate.ledger.values.KvOperation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.staking.Production;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
@@ -35,23 +37,23 @@ class AtMostOnceTest {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
         chain.block(transaction);
 
-        assertThat(refusal(chain.time(), transaction)).isEqualTo(Ledger.ALREADY_KNOWN);
-        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(Ledger.ALREADY_KNOWN);
+        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
+        assertThat(invalid(chain.time(), List.of(transaction))).isEqualTo(Chain.ALREADY_KNOWN);
     }
 
     @Test
     void aFailedTransactionIsNotExecutedAgain() {
-        Transaction transaction = chain.transaction(ANNA, new Operation.DeleteValue("missing", Optional.empty()));
+        Transaction transaction = chain.transaction(ANNA, new KvOperation.DeleteValue("missing", Optional.empty()));
         chain.block(transaction);
 
-        assertThat(refusal(chain.time(), transaction)).isEqualTo(Ledger.ALREADY_KNOWN);
+        assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
     }
 
     @Test
     void aBlockWithADuplicateTransactionIsInvalid() {
         Transaction transaction = chain.transaction(ANNA, OPERATION);
 
-        assertThat(invalid(chain.time(), List.of(transaction, transaction))).isEqualTo(Ledger.ALREADY_KNOWN);
+        assertThat(invalid(chain.time(), List.of(transaction, transaction))).isEqualTo(Chain.ALREADY_KNOWN);
         assertThat(chain.ledger().refuse(chain.state(), chain.time(), transaction))
                 .isEmpty();
     }
@@ -60,12 +62,12 @@ class AtMostOnceTest {
     void aTransactionThatEveryStateRefusesIsFutile() {
         BlockTime now = chain.time();
         Duration hours = Duration.ofHours(2);
-        assertThat(Ledger.isFutile(chain.transaction(ANNA, OPERATION), now)).isFalse();
-        assertThat(Ledger.isFutile(chain.transaction(ANNA, now.plus(MINUTE), OPERATION), now.plus(hours)))
+        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, OPERATION), now)).isFalse();
+        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(MINUTE), OPERATION), now.plus(hours)))
                 .isTrue();
-        assertThat(Ledger.isFutile(chain.transaction(ANNA, now.plus(hours), OPERATION), now))
+        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(hours), OPERATION), now))
                 .isTrue();
-        assertThat(Ledger.isFutile(chain.transactionOf(ANNA, now.plus(MINUTE), List.of(new byte[0])), now))
+        assertThat(chain.ledger().isFutile(chain.transactionOf(ANNA, now.plus(MINUTE), List.of(new byte[0])), now))
                 .isTrue();
     }
 
@@ -76,8 +78,8 @@ class AtMostOnceTest {
         BlockTime later = expiry.plus(Duration.ofMillis(1));
 
         assertThat(chain.ledger().refuse(chain.state(), expiry, transaction)).isEmpty();
-        assertThat(refusal(later, transaction)).isEqualTo(Ledger.EXPIRED);
-        assertThat(invalid(later, List.of(transaction))).isEqualTo(Ledger.EXPIRED);
+        assertThat(refusal(later, transaction)).isEqualTo(Chain.EXPIRED);
+        assertThat(invalid(later, List.of(transaction))).isEqualTo(Chain.EXPIRED);
         chain.block(expiry, List.of(transaction));
     }
 
@@ -88,9 +90,9 @@ class AtMostOnceTest {
         Transaction never = chain.transaction(ANNA, new BlockTime(Long.MAX_VALUE), OPERATION);
 
         assertThat(chain.ledger().refuse(chain.state(), chain.time(), hour)).isEmpty();
-        assertThat(refusal(chain.time(), longer)).isEqualTo(Ledger.EXPIRY_TOO_FAR);
-        assertThat(refusal(chain.time(), never)).isEqualTo(Ledger.EXPIRY_TOO_FAR);
-        assertThat(invalid(chain.time(), List.of(longer))).isEqualTo(Ledger.EXPIRY_TOO_FAR);
+        assertThat(refusal(chain.time(), longer)).isEqualTo(Chain.EXPIRY_TOO_FAR);
+        assertThat(refusal(chain.time(), never)).isEqualTo(Chain.EXPIRY_TOO_FAR);
+        assertThat(invalid(chain.time(), List.of(longer))).isEqualTo(Chain.EXPIRY_TOO_FAR);
     }
 
     @Test
@@ -100,9 +102,9 @@ class AtMostOnceTest {
         while (chain.time().plus(Duration.ofMinutes(5)).compareTo(transaction.expiry()) <= 0) {
             BlockTime next = chain.time().plus(Duration.ofMinutes(5));
             chain.block(next, List.of(chain.transaction(ANNA, next, OPERATION)));
-            assertThat(refusal(chain.time(), transaction)).isEqualTo(Ledger.ALREADY_KNOWN);
+            assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
         }
-        assertThat(refusal(transaction.expiry(), transaction)).isEqualTo(Ledger.ALREADY_KNOWN);
+        assertThat(refusal(transaction.expiry(), transaction)).isEqualTo(Chain.ALREADY_KNOWN);
     }
 
     @Test
@@ -154,7 +156,7 @@ class AtMostOnceTest {
         chain.block(hour.plus(Duration.ofMillis(1)), List.of());
         assertThat(chain.known()).isZero();
         later.forEach(
-                transaction -> assertThat(refusal(chain.time(), transaction)).isEqualTo(Ledger.EXPIRED));
+                transaction -> assertThat(refusal(chain.time(), transaction)).isEqualTo(Chain.EXPIRED));
     }
 
     @Test

@@ -1,16 +1,17 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.staking.StakingResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.staking.ActivationQueue;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Operation.GrantStake;
-import io.quorate.ledger.Operation.Join;
-import io.quorate.ledger.Operation.Leave;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.Operation.Unjail;
+import io.quorate.chain.staking.StakingOperation.GrantStake;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
@@ -214,11 +215,11 @@ class ChangeTest {
         GrantStake grant = StakingChain.grant(1, "x", 7);
 
         assertThat(chain.succeed("a", grant))
-                .isEqualTo(new Result.Granted(new VotingPower(10), new VotingPower(27), false));
+                .isEqualTo(new StakingResult.Granted(new VotingPower(10), new VotingPower(27), false));
         chain.succeed("b", grant);
         assertThat(chain.queries().validator(StakingChain.account("x"))).isEmpty();
         assertThat(chain.succeed("c", grant))
-                .isEqualTo(new Result.Granted(new VotingPower(30), new VotingPower(27), true));
+                .isEqualTo(new StakingResult.Granted(new VotingPower(30), new VotingPower(27), true));
 
         assertThat(chain.stake("x")).isEqualTo(7);
         assertThat(chain.fail("d", grant)).as("once ever").isEqualTo("ALREADY_GRANTED");
@@ -249,7 +250,7 @@ class ChangeTest {
         assertThat(chain.members()).isEqualTo("a:10 b:10");
 
         assertThat(chain.succeed("a", grant))
-                .isEqualTo(new Result.Granted(new VotingPower(10), new VotingPower(14), false));
+                .isEqualTo(new StakingResult.Granted(new VotingPower(10), new VotingPower(14), false));
     }
 
     @Test

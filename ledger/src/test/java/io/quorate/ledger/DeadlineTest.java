@@ -1,12 +1,16 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -14,7 +18,6 @@ import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +29,9 @@ import org.junit.jupiter.api.Test;
 
 /** ledger.md, Decisions: deadlines. */
 class DeadlineTest {
+    /** The number of decisions that a block closes at most. */
+    private static final int CLOSINGS = 100;
+
     private static final Electorate THREE = listed("a", "b", "c");
 
     @Test
@@ -50,7 +56,7 @@ class DeadlineTest {
         poll.then(100).chain.block();
         assertThat(poll.view().status()).isEqualTo(Status.DECIDED);
         assertThat(poll.view().result()).contains("soup");
-        assertThat(poll.chain.events(Ledger.DECISION_CLOSED)).isEmpty();
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED)).isEmpty();
     }
 
     @Test
@@ -88,9 +94,9 @@ class DeadlineTest {
         poll.then(250).chain.block();
 
         assertThat(poll.view().closing()).contains(new Closing(Status.EXPIRED, poll.chain.height(), poll.at(250)));
-        assertThat(poll.chain.events(Ledger.DECISION_CLOSED))
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED))
                 .containsExactly(new Event(
-                        Ledger.DECISION_CLOSED,
+                        QuorumEvents.DECISION_CLOSED,
                         new TreeMap<>(
                                 Map.of("decision", "lunch", "status", "EXPIRED", "voteCount", "0", "quorum", "2"))));
         assertThat(poll.chain.queries().usage(ANNA).openDecisions()).isZero();
@@ -115,21 +121,21 @@ class DeadlineTest {
     @Test
     void aBlockRecordsAtMostAHundredClosings() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        chain.succeed(ANNA, new Operation.RegisterInstance("late"));
-        int decisions = 2 * DecisionUpkeep.CLOSINGS + 1;
+        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("late"));
+        int decisions = 2 * CLOSINGS + 1;
         openUntil(chain, "t", decisions, 1_000);
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
-        Operation touch = new Operation.CastVote("late", "t" + (decisions - 1), "v", Optional.empty());
+        Operation touch = new QuorumOperation.CastVote("late", "t" + (decisions - 1), "v", Optional.empty());
         assertThat(chain.fail(ANNA, touch)).as("the last of them").isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(DecisionUpkeep.CLOSINGS);
-        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(decisions - DecisionUpkeep.CLOSINGS);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
+        assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(decisions - CLOSINGS);
         assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().status()).isEqualTo(Status.EXPIRED);
         chain.block();
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(2 * DecisionUpkeep.CLOSINGS);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(2 * CLOSINGS);
         chain.block();
         chain.block();
-        assertThat(chain.events(Ledger.DECISION_CLOSED))
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
                 .extracting(event -> event.fields().get("decision"))
                 .as("each once, in their order")
                 .containsExactlyElementsOf(names("t", decisions));
@@ -145,19 +151,19 @@ class DeadlineTest {
         LedgerTestChain chain =
                 new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(1_000), List.of()));
         BlockTime start = chain.time();
-        int decisions = DecisionUpkeep.CLOSINGS + 2;
+        int decisions = CLOSINGS + 2;
         openUntil(chain, "t", decisions, 1_000);
-        Operation last = new Operation.PruneDecision("t" + (decisions - 1));
+        Operation last = new QuorumOperation.PruneDecision("t" + (decisions - 1));
 
         chain.nextAt(start.plus(Duration.ofSeconds(1_000 + 1_000)));
-        assertThat(chain.succeed(ANNA, last)).isEqualTo(new Result.Pruned("t" + (decisions - 1)));
+        assertThat(chain.succeed(ANNA, last)).isEqualTo(new QuorumResult.Pruned("t" + (decisions - 1)));
         assertThat(chain.decision("t" + (decisions - 1)).orElseThrow().closing())
                 .contains(new Closing(Status.EXPIRED, chain.height(), chain.time()));
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(DecisionUpkeep.CLOSINGS + 1);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS + 1);
         assertThat(chain.queries().usage(ANNA).openDecisions()).isEqualTo(1);
         chain.block();
         chain.block();
-        assertThat(chain.events(Ledger.DECISION_CLOSED))
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED))
                 .extracting(event -> event.fields().get("decision"))
                 .as("each once")
                 .containsExactlyInAnyOrderElementsOf(names("t", decisions));
@@ -170,9 +176,9 @@ class DeadlineTest {
         LedgerTestChain chain =
                 new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ofSeconds(50), List.of()));
         BlockTime start = chain.time();
-        openUntil(chain, "t", DecisionUpkeep.CLOSINGS + 1, 100);
-        Operation first = new Operation.PruneDecision("t0");
-        Operation last = new Operation.PruneDecision("t" + DecisionUpkeep.CLOSINGS);
+        openUntil(chain, "t", CLOSINGS + 1, 100);
+        Operation first = new QuorumOperation.PruneDecision("t0");
+        Operation last = new QuorumOperation.PruneDecision("t" + CLOSINGS);
 
         chain.nextAt(start.plus(Duration.ofSeconds(149)));
         assertThat(chain.fail(ANNA, first)).isEqualTo(FailureCode.TOO_EARLY);
@@ -184,34 +190,34 @@ class DeadlineTest {
     @Test
     void aFailedPruningDoesNotCloseTheDecision() {
         LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(10, 10_000, 10, 1 << 20, Duration.ZERO, List.of()));
-        int decisions = DecisionUpkeep.CLOSINGS + 1;
+        int decisions = CLOSINGS + 1;
         openUntil(chain, "t", decisions, 100);
-        Operation prune = new Operation.PruneDecision("t" + (decisions - 1));
+        Operation prune = new QuorumOperation.PruneDecision("t" + (decisions - 1));
 
         chain.nextAt(chain.time().plus(Duration.ofSeconds(200)));
         assertThat(chain.fail(ANNA, prune, prune)).isEqualTo(FailureCode.ALREADY_PRUNED);
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(DecisionUpkeep.CLOSINGS);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(CLOSINGS);
         chain.succeed(ANNA, prune);
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(decisions);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(decisions);
         assertThat(chain.queries().usage(ANNA).openDecisions()).isZero();
     }
 
     @Test
     void decidedDecisionsDoNotCountTowardsTheHundred() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        chain.succeed(ANNA, new Operation.RegisterInstance("a"));
+        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("a"));
         openUntil(chain, "decided", 1_500, 1_000);
         openUntil(chain, "open", 70, 1_000);
         for (int from = 0; from < 1_500; from += 250) {
             List<Operation> votes = new ArrayList<>();
             for (String topic : names("decided", 1_500).subList(from, from + 250)) {
-                votes.add(new Operation.CastVote("a", topic, "v", Optional.empty()));
+                votes.add(new QuorumOperation.CastVote("a", topic, "v", Optional.empty()));
             }
             chain.succeed(ANNA, votes.toArray(Operation[]::new));
         }
         chain.nextAt(chain.time().plus(Duration.ofSeconds(2_000)));
         chain.block();
-        assertThat(chain.events(Ledger.DECISION_CLOSED)).hasSize(70);
+        assertThat(chain.events(QuorumEvents.DECISION_CLOSED)).hasSize(70);
     }
 
     /** A failed transaction leaves no entry in the queue of deadlines for the decision that it would have opened. */

@@ -1,21 +1,22 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.LedgerTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -168,9 +169,9 @@ class ElectorateTest {
     void anOpeningEmitsAnEvent() {
         Poll poll = Poll.of("a", "b", "c").open(OF_THREE);
 
-        assertThat(poll.chain.events(Ledger.DECISION_OPENED))
+        assertThat(poll.chain.events(QuorumEvents.DECISION_OPENED))
                 .containsExactly(new Event(
-                        Ledger.DECISION_OPENED,
+                        QuorumEvents.DECISION_OPENED,
                         new TreeMap<>(
                                 Map.of("decision", "lunch", "opener", ANNA.toHex(), "quorum", "2", "voteCount", "0"))));
     }

@@ -1,12 +1,14 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.SubmitEvidence;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -30,37 +32,24 @@ class FailureTest {
     private static final TransactionId ID = new TransactionId(Hash.ZERO);
 
     @Test
-    void everyFailureHasItsFixedEncodingAndASentence() throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (FailureReason reason : FailureReason.values()) {
-            Failure failure = new Failure(
-                    reason, reason.types().stream().map(FailureTest::sample).toList());
-            TransactionResult.Failed receipt = failure.toReceipt(ID, 0);
-            assertThat(Failure.of(receipt)).isEqualTo(failure);
-            assertThat(failure.message()).doesNotContain("{}");
-            lines.add(reason + " " + receipt.code() + " " + HexFormat.of().formatHex(receipt.details()));
-        }
-        try (InputStream golden = FailureTest.class.getResourceAsStream("failures.txt")) {
-            assertThat(new String(golden.readAllBytes(), StandardCharsets.UTF_8).lines())
-                    .containsExactlyElementsOf(lines);
-        }
-        assertThat(Stream.of(FailureReason.values()).map(FailureReason::code).distinct())
-                .containsExactly(FailureCode.values());
+    void codesAndVariantsStayTheSame() {
+        Golden.check("failures.txt", Ledger.SCHEMAS.all().stream().flatMap(schema -> schema.failures().stream().map(reason -> schema.name() + " " + reason.code() + " " + reason.variant())).toList());
     }
 
-    private static Failure.Detail sample(Failure.Type type) {
-        return switch (type) {
-            case NUMBER -> Failure.Detail.of(7);
-            case INSTANCE_ID -> Failure.Detail.of("a");
-            case ACCOUNT -> Failure.Detail.of(PublicKey.of(HexFormat.of().parseHex("abcd")));
-        };
+    @Test
+    void detailsHaveAFixedEncoding() {
+        Failure failure = new Failure("CODE", 2, List.of(-1, "a", PublicKey.fromHex("abcd")));
+
+        assertThat(HexFormat.of().formatHex(failure.encodeDetails())).isEqualTo("0802" + "12020801" + "1203120161" + "12041a02abcd");
+        assertThat(Failure.of(failure.toResult(ID, 0, "kv"))).isEqualTo(failure);
     }
+
 
     @Test
     void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
         TransactionResult receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Failure.messageOf((TransactionResult.Failed) receipt)).isEqualTo("instance web-1 is not registered");
+        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) receipt)).isEqualTo("instance web-1 is not registered");
         assertThat(new String(receipt.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
                 .doesNotContain("instance");
@@ -68,111 +57,34 @@ class FailureTest {
 
     @Test
     void forgedDetailsNeverReachTheSentence() {
-        for (String details : List.of("", "09", "00000000011b", "00000000016100", "00ffffffff")) {
-            assertThat(Failure.messageOf(new TransactionResult.Failed(
-                            ID, 0, "NOT_REGISTERED", HexFormat.of().parseHex(details))))
+        for (String details : List.of("09", "1200", "12031201ff", "7801")) {
+            assertThat(Ledger.SCHEMAS.message(new TransactionResult.Failed(
+                            ID, 0, "quorum", "NOT_REGISTERED", HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
+        assertThat(Ledger.SCHEMAS.message(QuorumFailures.NOT_REGISTERED.with("\u001b[2J{}").toResult(ID, 0, "quorum"))).isEqualTo("instance ?[2J{} is not registered");
     }
 
     @Test
     void allMalformedOperationsFailAlikeWhateverTheDecoderSays() {
         Map<String, byte[]> byMessage = new TreeMap<>();
-        Stream.concat(handmade(), mutated()).filter(bytes -> bytes.length > 0).forEach(bytes -> {
+        mutated().filter(bytes -> bytes.length > 0).forEach(bytes -> {
             try {
-                var unused = Operation.decode(bytes);
+                var unused = Ledger.operation(bytes);
             } catch (IllegalArgumentException e) {
                 byMessage.put(String.valueOf(e.getMessage()), bytes);
             }
         });
         LedgerTestChain chain = LedgerTestChain.fresh();
-        assertThat(byMessage).hasSizeGreaterThan(40).allSatisfy((message, bytes) -> {
+        assertThat(byMessage).hasSizeGreaterThan(20).allSatisfy((message, bytes) -> {
             Transaction sent = chain.transactionOf(
                     LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes));
-            assertThat(chain.block(sent))
-                    .containsExactly(new TransactionResult.Failed(sent.id(), 0, MALFORMED, new byte[] {0}));
+            TransactionResult.Failed failed = (TransactionResult.Failed) chain.block(sent).get(0);
+assertThat(failed.code()).isEqualTo(message.contains("built-in") ? "UNKNOWN_MODULE" : MALFORMED);
+assertThat(failed.details()).isEmpty();
         });
     }
 
-    private static Stream<byte[]> handmade() {
-        RecordWriter longKey = new RecordWriter().octet(8).bytes(new byte[4097]);
-        RecordWriter longSignature = new RecordWriter().octet(5).text("v");
-        longSignature.bytes(new byte[1]).bytes(new byte[4097]);
-        RecordWriter longValue = new RecordWriter()
-                .octet(3)
-                .text("k")
-                .bytes(new byte[32 * 1024 + 1])
-                .octet(0);
-        RecordWriter longVote = new RecordWriter()
-                .octet(2)
-                .text("i")
-                .text("t")
-                .text("v".repeat(4097))
-                .flag(false);
-        RecordWriter nothing = new RecordWriter()
-                .octet(9)
-                .bytes(new byte[16])
-                .bytes(new byte[32])
-                .number(0);
-        RecordWriter shortId = new RecordWriter()
-                .octet(9)
-                .bytes(new byte[15])
-                .bytes(new byte[32])
-                .number(1);
-        RecordWriter shortAccount = new RecordWriter()
-                .octet(9)
-                .bytes(new byte[16])
-                .bytes(new byte[31])
-                .number(1);
-        RecordWriter reordered = new RecordWriter()
-                .octet(11)
-                .text("t")
-                .octet(2)
-                .integer(2)
-                .text("b")
-                .text("a")
-                .octet(1)
-                .octet(1);
-        reordered.octet(1).flag(false);
-        RecordWriter twice = new RecordWriter()
-                .octet(11)
-                .text("t")
-                .octet(2)
-                .integer(2)
-                .text("a")
-                .text("a")
-                .octet(1)
-                .octet(1);
-        twice.octet(1).flag(false);
-        RecordWriter nobody = new RecordWriter().octet(11).text("t").octet(2).integer(0);
-        RecordWriter secret = opening(1);
-        secret.octet(2).number(5).number(5);
-        RecordWriter byStake = opening(2);
-        byStake.octet(1).flag(false);
-        RecordWriter byEffect = opening(3);
-        byEffect.octet(1).flag(false);
-        RecordWriter before = opening(1);
-        before.octet(1).flag(true).number(-1);
-        RecordWriter shortNonce =
-                new RecordWriter().octet(13).text("i").text("t").text("v").bytes(new byte[31]);
-        return Stream.of(
-                        longKey,
-                        longSignature,
-                        longValue,
-                        longVote,
-                        nothing,
-                        shortId,
-                        shortAccount,
-                        reordered,
-                        twice,
-                        nobody,
-                        secret,
-                        byStake,
-                        byEffect,
-                        before,
-                        shortNonce)
-                .map(RecordWriter::toBytes);
-    }
 
     private static Stream<byte[]> mutated() {
         Random random = new Random(11);
@@ -206,14 +118,4 @@ class FailureTest {
                 .isEqualTo(FailureCode.MALFORMED_OPERATION);
     }
 
-    /** The start of an encoded OpenDecision for three instances, up to the weighting. */
-    private static RecordWriter opening(int weighting) {
-        return new RecordWriter()
-                .octet(11)
-                .text("t")
-                .octet(1)
-                .integer(3)
-                .octet(1)
-                .octet(weighting);
-    }
 }

@@ -3,16 +3,15 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
-import io.quorate.protocol.types.LedgerTerms;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +129,7 @@ class GroupsTest {
         swapped[second] = 'a';
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Operation.decode(swapped))
+                .isThrownBy(() -> Ledger.operation(swapped))
                 .withMessageContaining("order");
     }
 }

@@ -1,13 +1,15 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -15,7 +17,6 @@ import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ class HistoryIndependenceTest {
                             .forEach(id -> operations.add(new CastVote(
                                     id,
                                     topic,
-                                    String.valueOf(random.nextInt(3)).repeat(Operation.MAX_VOTE_BYTES),
+                                    String.valueOf(random.nextInt(3)).repeat(QuorumOperation.MAX_VOTE_BYTES),
                                     Optional.empty())));
             }
         }

@@ -1,19 +1,20 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.values.KvResult;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.module.Failure;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.LedgerQueries.ValueView;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.DeleteValue;
-import io.quorate.ledger.Operation.Expected;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.accounts.Usage;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.values.KvOperation.DeleteValue;
+import io.quorate.ledger.values.KvOperation.Expected;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +26,10 @@ class InstancesAndValuesTest {
 
     @Test
     void registeringAgainByTheSameKeyChangesNothing() {
-        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new Result.Registered("i", ANNA, true));
+        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new QuorumResult.Registered("i", ANNA, true));
         LedgerQueries.InstanceView first = chain.queries().instance("i").orElseThrow();
 
-        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new Result.Registered("i", ANNA, false));
+        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new QuorumResult.Registered("i", ANNA, false));
         assertThat(chain.queries().instance("i")).contains(first);
         assertThat(first.height()).isEqualTo(new Height(1));
         assertThat(chain.queries().summary().instances()).isEqualTo(1);
@@ -44,16 +45,16 @@ class InstancesAndValuesTest {
 
     @Test
     void theFirstWriterOfAKeyOwnsItUntilItDeletesIt() {
-        assertThat(chain.succeed(ANNA, put("k", "1"))).isEqualTo(new Result.Put("k", true));
-        assertThat(chain.succeed(ANNA, put("k", "2"))).isEqualTo(new Result.Put("k", false));
+        assertThat(chain.succeed(ANNA, put("k", "1"))).isEqualTo(new KvResult.Put("k", true));
+        assertThat(chain.succeed(ANNA, put("k", "2"))).isEqualTo(new KvResult.Put("k", false));
         assertThat(chain.queries().value("k")).contains(new ValueView("k", Bytes.ofText("2"), ANNA, chain.height()));
 
         assertThat(chain.fail(BEN, put("k", "3"))).isEqualTo(FailureCode.NOT_OWNER);
         assertThat(chain.fail(BEN, delete("k"))).isEqualTo(FailureCode.NOT_OWNER);
 
-        assertThat(chain.succeed(ANNA, delete("k"))).isEqualTo(new Result.Deleted("k"));
+        assertThat(chain.succeed(ANNA, delete("k"))).isEqualTo(new KvResult.Deleted("k"));
         assertThat(chain.queries().value("k")).isEmpty();
-        assertThat(chain.succeed(BEN, put("k", "4"))).isEqualTo(new Result.Put("k", true));
+        assertThat(chain.succeed(BEN, put("k", "4"))).isEqualTo(new KvResult.Put("k", true));
     }
 
     @Test

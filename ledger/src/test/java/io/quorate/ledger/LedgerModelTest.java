@@ -1,19 +1,18 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.TopicModel.Act;
-import io.quorate.ledger.accounts.Summary;
-import io.quorate.ledger.accounts.Usage;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
-import io.quorate.ledger.decisions.SealedBallot;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -154,8 +153,8 @@ class LedgerModelTest {
         real.add(queries.summary());
         expected.add(new Summary(model.topics.size(), model.decided(), model.instances.size(), model.values.size()));
         real.add(chain.events().stream()
-                .filter(event -> event.name().equals(Ledger.DECISION_MADE)
-                        || event.name().equals(Ledger.DECISION_CLOSED))
+                .filter(event -> event.name().equals(QuorumEvents.DECISION_MADE)
+                        || event.name().equals(QuorumEvents.DECISION_CLOSED))
                 .map(LedgerModelTest::closing)
                 .toList());
         expected.add(model.closings);

@@ -1,21 +1,18 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.ChainQueries;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.LedgerQueries.DecisionSummary;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.accounts.Summary;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.decisions.Decision;
-import io.quorate.ledger.decisions.Decisions;
-import io.quorate.ledger.instances.Instance;
-import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -26,14 +23,14 @@ class LedgerQueriesTest {
     @Test
     void genesisCreatesTheValidatorsAccounts() {
         ValidatorAccount bob =
-                chain.queries().validator(LedgerTestChain.key("bob account")).orElseThrow();
+                new ChainQueries(chain.state()).validator(LedgerTestChain.key("bob account")).orElseThrow();
         assertThat(bob.name()).isEqualTo("bob");
         assertThat(bob.keys().map(ValidatorAccount.Keys::current)).contains(LedgerTestChain.key("bob votes"));
         assertThat(bob.stake()).isEqualTo(new VotingPower(10));
         assertThat(bob.status()).isEqualTo(ValidatorStatus.ACTIVE);
-        assertThat(chain.queries().validatorOf(LedgerTestChain.key("bob votes")))
+        assertThat(new ChainQueries(chain.state()).validatorOf(LedgerTestChain.key("bob votes")))
                 .contains(bob);
-        assertThat(chain.queries().validator(ANNA)).isEmpty();
+        assertThat(new ChainQueries(chain.state()).validator(ANNA)).isEmpty();
         assertThat(chain.queries().summary()).isEqualTo(Summary.EMPTY);
     }
 
@@ -74,24 +71,24 @@ class LedgerQueriesTest {
                 new CastVote("i", "lunch", "soup", Optional.of(1)),
                 new PutValue("k", Bytes.ofText("v"), Optional.empty()));
 
-        Decision decision = Decisions.find(chain.state(), "lunch").orElseThrow();
-        assertThat(decision.result(chain.time())).contains("soup");
-        assertThat(chain.queries()
+        byte[] decision = chain.entries().get(LedgerQueries.decisionKey("lunch"));
+        assertThat(Decision.fromBytes(decision).result(chain.time())).contains("soup");
+        assertThat(new ChainQueries(chain.state())
                         .prove(LedgerQueries.decisionKey("lunch"))
                         .includes(
-                                chain.root(), LedgerQueries.decisionKey("lunch").toBytes(), decision.toBytes()))
+                                chain.root(), LedgerQueries.decisionKey("lunch").toBytes(), decision))
                 .isTrue();
-        Instance instance = Instance.find(chain.state(), "i").orElseThrow();
-        assertThat(chain.queries()
+        byte[] instance = chain.entries().get(LedgerQueries.instanceKey("i"));
+        assertThat(new ChainQueries(chain.state())
                         .prove(LedgerQueries.instanceKey("i"))
-                        .includes(chain.root(), LedgerQueries.instanceKey("i").toBytes(), instance.toBytes()))
+                        .includes(chain.root(), LedgerQueries.instanceKey("i").toBytes(), instance))
                 .isTrue();
-        StoredValue value = StoredValue.find(chain.state(), "k").orElseThrow();
-        assertThat(chain.queries()
+        byte[] value = chain.entries().get(LedgerQueries.valueKey("k"));
+        assertThat(new ChainQueries(chain.state())
                         .prove(LedgerQueries.valueKey("k"))
-                        .includes(chain.root(), LedgerQueries.valueKey("k").toBytes(), value.toBytes()))
+                        .includes(chain.root(), LedgerQueries.valueKey("k").toBytes(), value))
                 .isTrue();
-        assertThat(chain.queries()
+        assertThat(new ChainQueries(chain.state())
                         .prove(LedgerQueries.valueKey("other"))
                         .excludes(chain.root(), LedgerQueries.valueKey("other").toBytes()))
                 .isTrue();

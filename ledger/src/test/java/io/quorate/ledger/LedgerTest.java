@@ -1,22 +1,24 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
+import io.quorate.ledger.ballots.Commitment;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.CommitBallot;
-import io.quorate.ledger.Operation.DeleteValue;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RevealBallot;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.values.KvOperation.DeleteValue;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -28,7 +30,6 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -133,7 +134,7 @@ class LedgerTest {
     @Test
     void executionOnPendingChangesEqualsExecutionOnStoredChanges() {
         LedgerTestChain stored = LedgerTestChain.fresh();
-        Ledger ledger = LedgerTestChain.ledger(LedgerTerms.DEFAULT, LedgerTestChain.genesis(stored.time()));
+        Chain ledger = LedgerTestChain.ledger(LedgerTerms.DEFAULT, LedgerTestChain.genesis(stored.time()));
         ReadableState pending = stored.copyOfState();
         for (int block = 1; block <= 20; block++) {
             List<Transaction> transactions = List.of(

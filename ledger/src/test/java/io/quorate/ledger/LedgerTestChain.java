@@ -1,5 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.state.StateTree;
@@ -22,7 +25,6 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -48,7 +50,7 @@ final class LedgerTestChain {
 
     private static final Signature NO_SIGNATURE = Signature.of(new byte[64]);
 
-    private Ledger ledger;
+    private Chain ledger;
     private final Genesis genesis;
     private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -74,24 +76,12 @@ final class LedgerTestChain {
         return new LedgerTestChain(LedgerTerms.DEFAULT);
     }
 
-    static Ledger ledger(LedgerTerms limits, Genesis genesis) {
-        return Ledger.of(limited(limits, genesis), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+    static Chain ledger(LedgerTerms limits, Genesis genesis) {
+        return Ledger.chain(limited(limits, genesis), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
     }
 
     private static Genesis limited(LedgerTerms limits, Genesis genesis) {
-        return new Genesis(
-                genesis.chain(),
-                genesis.name(),
-                genesis.development(),
-                genesis.time(),
-                genesis.scheme(),
-                genesis.delta(),
-                genesis.blockInterval(),
-                genesis.epochDuration(),
-                genesis.limits(),
-                genesis.members(),
-                genesis.staking(),
-                limits);
+        return genesis.withModules(limits.modules());
     }
 
     static Genesis genesis(BlockTime time) {
@@ -100,17 +90,7 @@ final class LedgerTestChain {
 
     private static Genesis genesis(BlockTime time, long alice, long bob, long charlie) {
         List<Genesis.Member> members = List.of(member("alice", alice), member("bob", bob), member("charlie", charlie));
-        return new Genesis(
-                CHAIN,
-                "test",
-                true,
-                time,
-                "ed25519",
-                Duration.ofMillis(500),
-                MINUTE,
-                MINUTE,
-                new BlockLimits(1 << 20, 10_000),
-                members);
+        return new Genesis(CHAIN, "test", true, time, "ed25519", Duration.ofMillis(500), MINUTE, MINUTE, new BlockLimits(1 << 20, 10_000), members).withModules(Ledger.SPECS);
     }
 
     private static Genesis.Member member(String name, long stake) {
@@ -187,17 +167,17 @@ final class LedgerTestChain {
         assertThat(receipt).isInstanceOf(TransactionResult.Ok.class);
         List<byte[]> results = ((TransactionResult.Ok) receipt).results();
         assertThat(results).hasSameSizeAs(operations);
-        return Result.decode(results.get(results.size() - 1));
+        return Ledger.result(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     FailureCode fail(PublicKey sender, Operation... operations) {
         TransactionResult receipt = apply(sender, operations);
         assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
-        return Failure.of((TransactionResult.Failed) receipt).reason().code();
+        return FailureCode.valueOf(((TransactionResult.Failed) receipt).code());
     }
 
-    Ledger ledger() {
+    Chain ledger() {
         return ledger;
     }
 

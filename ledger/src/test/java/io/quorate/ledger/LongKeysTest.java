@@ -1,5 +1,8 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,7 +45,7 @@ class LongKeysTest {
     private static final SignatureScheme HYBRID = scheme("ed25519+ml-dsa-65");
     private static final Signer ANNA = DevelopmentKeys.ALICE.account(HYBRID).signer();
     private static final Genesis GENESIS = LedgerTestChain.genesis(BlockTime.EPOCH);
-    private static final byte[] LEAVE = new Operation.Leave().encode();
+    private static final byte[] LEAVE = new StakingOperation.Leave().encode();
 
     private static SignatureScheme scheme(String name) {
         return SignatureSchemes.byId(name).orElseThrow();
@@ -117,8 +120,8 @@ class LongKeysTest {
     void noEd25519KeyActsForALongKey() {
         LedgerTestChain chain = LedgerTestChain.fresh();
         PublicKey key = ANNA.publicKey();
-        Operation vote = new Operation.CastVote("anna", "topic", "yes", Optional.of(1));
-        chain.succeed(key, new Operation.RegisterInstance("anna"));
+        Operation vote = new QuorumOperation.CastVote("anna", "topic", "yes", Optional.of(1));
+        chain.succeed(key, new QuorumOperation.RegisterInstance("anna"));
 
         for (byte[] forged : List.of(
                 Arrays.copyOf(key.toBytes(), 32),
@@ -144,7 +147,7 @@ class LongKeysTest {
                 .sorted()
                 .map(subject -> new Certificate(subject, signers, signatures))
                 .toList();
-        byte[] operation = Ledger.of(GENESIS, votes, SignatureSchemes.ed25519())
+        byte[] operation = Ledger.chain(GENESIS, votes, SignatureSchemes.ed25519())
                 .accusation(new Evidence.ConflictingCertificates(both.get(0), both.get(1)));
 
         assertThat(signed(DevelopmentKeys.BOB.account(votes).signer(), operation)

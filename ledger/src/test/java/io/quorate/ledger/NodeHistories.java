@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.state.StateTree;
@@ -24,7 +25,7 @@ import java.util.TreeMap;
  * from a snapshot, a third restarts from its checkpoint, and a fourth does both.
  */
 final class NodeHistories {
-    private final Ledger ledger;
+    private final Chain ledger;
     private final long seed;
     private final Random random;
     private final Store executed;
@@ -32,7 +33,7 @@ final class NodeHistories {
     private final Store restarted;
     private final Store both;
 
-    NodeHistories(Ledger ledger, SortedMap<StateKey, byte[]> state, long seed) {
+    NodeHistories(Chain ledger, SortedMap<StateKey, byte[]> state, long seed) {
         this.ledger = ledger;
         this.seed = seed;
         this.random = new Random(seed);

@@ -1,14 +1,18 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.decisions.Ballot;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
@@ -30,10 +34,10 @@ class OpenBallotTest {
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4", "999, 500", "1000, 501"})
     void aMajorityOfInstancesDecides(int total, int quorum) {
         for (int vote = 1; vote <= quorum; vote++) {
-            Result.Voted voted = vote("lunch", "soup", Optional.of(total));
+            QuorumResult.Voted voted = vote("lunch", "soup", Optional.of(total));
             boolean decides = vote == quorum;
             assertThat(voted)
-                    .isEqualTo(new Result.Voted(
+                    .isEqualTo(new QuorumResult.Voted(
                             "lunch",
                             vote,
                             quorum,
@@ -41,9 +45,9 @@ class OpenBallotTest {
                             decides ? Optional.of("soup") : Optional.empty()));
         }
         assertThat(view("lunch").status()).isEqualTo(Decision.Status.DECIDED);
-        assertThat(chain.events(Ledger.DECISION_OPENED)).hasSize(1);
-        assertThat(chain.events(Ledger.VOTE_CAST)).hasSize(quorum);
-        assertThat(chain.events(Ledger.DECISION_MADE))
+        assertThat(chain.events(QuorumEvents.DECISION_OPENED)).hasSize(1);
+        assertThat(chain.events(QuorumEvents.VOTE_CAST)).hasSize(quorum);
+        assertThat(chain.events(QuorumEvents.DECISION_MADE))
                 .containsExactly(new Event(
                         "quorum.decision.made",
                         new TreeMap<>(Map.of(
@@ -122,7 +126,7 @@ class OpenBallotTest {
         assertThat(chain.fail(ANNA, cast("i", "lunch", "soup"))).isEqualTo(FailureCode.ALREADY_VOTED);
         assertThat(chain.fail(ANNA, cast("i", "lunch", "stew"))).isEqualTo(FailureCode.ALREADY_VOTED);
         assertThat(view("lunch").tally()).containsExactly(new Tally("soup", 1));
-        assertThat(((Result.Voted) chain.succeed(ANNA, cast("i", "dinner", "soup"))).voteCount())
+        assertThat(((QuorumResult.Voted) chain.succeed(ANNA, cast("i", "dinner", "soup"))).voteCount())
                 .as("another decision")
                 .isEqualTo(1);
     }
@@ -214,8 +218,8 @@ class OpenBallotTest {
 
     @Test
     void theLongestTopicAndTheLongestValueWork() {
-        String topic = "\uD83D\uDE80".repeat(Operation.MAX_TOPIC_CHARACTERS);
-        String value = "v".repeat(Operation.MAX_VOTE_BYTES);
+        String topic = "\uD83D\uDE80".repeat(QuorumOperation.MAX_TOPIC_CHARACTERS);
+        String value = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
         chain.succeed(ANNA, new RegisterInstance("a"), new CastVote("a", topic, value, Optional.of(1)));
 
         assertThat(view(topic).result()).contains(value);
@@ -223,9 +227,9 @@ class OpenBallotTest {
 
     private int voters;
 
-    private Result.Voted vote(String topic, String value, Optional<Integer> total) {
+    private QuorumResult.Voted vote(String topic, String value, Optional<Integer> total) {
         String id = "voter-" + voters++;
-        return (Result.Voted) chain.succeed(BEN, new RegisterInstance(id), new CastVote(id, topic, value, total));
+        return (QuorumResult.Voted) chain.succeed(BEN, new RegisterInstance(id), new CastVote(id, topic, value, total));
     }
 
     private FailureCode refusedVote(String topic, Optional<Integer> total) {

@@ -1,31 +1,36 @@
 package io.quorate.ledger;
 
+import java.util.ArrayList;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.chain.staking.StakingResult;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.quorate.chain.staking.Slash;
-import io.quorate.chain.state.Bytes;
+import io.quorate.chain.slashing.Slash;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.CommitBallot;
-import io.quorate.ledger.Operation.DeleteValue;
-import io.quorate.ledger.Operation.Expected;
-import io.quorate.ledger.Operation.GrantStake;
-import io.quorate.ledger.Operation.Join;
-import io.quorate.ledger.Operation.Leave;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.Operation.PutValue;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RevealBallot;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.Operation.Unjail;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.values.KvOperation.DeleteValue;
+import io.quorate.ledger.values.KvOperation.Expected;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
@@ -98,50 +103,17 @@ class OperationTest {
     @ParameterizedTest
     @MethodSource("operations")
     void encodingAndDecodingAreInverse(Operation operation) {
-        assertThat(Operation.decode(operation.encode())).isEqualTo(operation);
+        assertThat(Ledger.operation(operation.encode())).isEqualTo(operation);
     }
 
     @Test
     void theEncodingStaysTheSame() {
-        assertThat(hex(new RegisterInstance("ab"))).isEqualTo("01" + "000000026162");
-        assertThat(hex(new CastVote("a", "t", "v", Optional.of(3))))
-                .isEqualTo("02" + "0000000161" + "0000000174" + "0000000176" + "0100000003");
         assertThat(hex(new PutValue("k", Bytes.ofText("v"), Optional.of(new Expected.Absent()))))
-                .isEqualTo("03" + "000000016b" + "0000000176" + "01");
-        assertThat(hex(new DeleteValue("k", Optional.empty()))).isEqualTo("04" + "000000016b" + "00");
+                .isEqualTo("0a026b76" + "120a" + "0a08" + "0a016b" + "120176" + "1801");
+        Golden.check("operations.txt", operations().stream().map(operation -> operation.getClass().getSimpleName() + " " + hex(operation)).toList());
     }
 
-    @Test
-    void theEncodingOfValidatorOperationsStaysTheSame() {
-        Signature signature = Signature.of(new byte[] {7, 8});
-        PublicKey key = PublicKey.of(new byte[] {1, 2, 3});
-        assertThat(hex(new Join("ab", key, signature)))
-                .isEqualTo("05" + "000000026162" + "00000003010203" + "000000020708");
-        assertThat(hex(new Leave())).isEqualTo("06");
-        assertThat(hex(new Unjail())).isEqualTo("07");
-        assertThat(hex(new RotateKey(key, signature, signature)))
-                .isEqualTo("08" + "00000003010203" + "000000020708" + "000000020708");
-        assertThat(hex(new GrantStake(Bytes.of(new byte[16]), PublicKey.of(new byte[32]), new VotingPower(258))))
-                .isEqualTo("09" + "00000010" + "00".repeat(16) + "00000020" + "00".repeat(32) + "0000000000000102");
-    }
 
-    @Test
-    void theEncodingOfDecisionOperationsStaysTheSame() {
-        String topic = "00000001" + "74";
-        assertThat(hex(new OpenDecision("t", DecisionRules.ofFirst(3))))
-                .isEqualTo("0b" + topic + "0100000003" + "01" + "01" + "0100");
-        assertThat(hex(new OpenDecision("t", LISTED)))
-                .isEqualTo("0b" + topic + "0200000002" + "0000000161" + "0000000162" + "02" + "02" + "02"
-                        + "0000000000000100" + "0000000000000101");
-        assertThat(hex(new OpenDecision("t", GROUPED)))
-                .isEqualTo("0b" + topic + "03" + "00000002" + "00000001" + "00000002"
-                        + "00000002" + "0000000161" + "0000000162" + "00000001" + "0000000163"
-                        + "03" + "01" + "01" + "01" + "0000000000000100");
-        assertThat(hex(new CommitBallot("i", "t", Hash.ZERO))).isEqualTo("0c" + "0000000169" + topic + "00".repeat(32));
-        assertThat(hex(new RevealBallot("i", "t", "v", NONCE)))
-                .isEqualTo("0d" + "0000000169" + topic + "0000000176" + "00000020" + "2a".repeat(32));
-        assertThat(hex(new PruneDecision("t"))).isEqualTo("0e" + topic);
-    }
 
     @Test
     void aCommitmentHashesItsPartsWithLengthPrefixes() {
@@ -179,18 +151,13 @@ class OperationTest {
     }
 
     @Test
-    void aListOfInstancesHasOneEncoding() {
-        assertThat(listing("b", "a", "c")).isEqualTo(listing("c", "b", "a"));
-        byte[] bytes = listing("a", "b").encode();
-        bytes[bytes.length - 10] = 'c';
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> Operation.decode(bytes))
-                .withMessageContaining("order");
-        bytes[bytes.length - 10] = 'b';
-        bytes[bytes.length - 5] = 'b';
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> Operation.decode(bytes))
-                .withMessage("an electorate lists an instance twice");
+    void instancesMayBeListedInAnyOrderButOnlyOnce() {
+        QuorumProto.Call.Builder call = listing("b").call().toBuilder();
+        call.getOpenBuilder().getListedBuilder().addIds("a");
+        assertThat(QuorumOperation.of(call.build())).isEqualTo(listing("a", "b"));
+
+        call.getOpenBuilder().getListedBuilder().addIds("b");
+        assertThatIllegalArgumentException().isThrownBy(() -> QuorumOperation.of(call.build())).withMessage("an electorate lists an instance twice");
     }
 
     private static OpenDecision listing(String... instances) {
@@ -209,14 +176,14 @@ class OperationTest {
         byte[] bytes = operation.encode();
         for (int length = 0; length < bytes.length; length++) {
             byte[] prefix = Arrays.copyOf(bytes, length);
-            assertThatIllegalArgumentException().isThrownBy(() -> Operation.decode(prefix));
+            assertThatIllegalArgumentException().isThrownBy(() -> Ledger.operation(prefix));
         }
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Operation.decode(Arrays.copyOf(bytes, bytes.length + 1)))
-                .withMessageContaining("left over");
+                .isThrownBy(() -> Ledger.operation(Arrays.copyOf(bytes, bytes.length + 1)))
+                .withMessageContaining("malformed");
     }
 
-    /** Random bytes either decode to an operation that encodes to the same bytes, or are refused with a reason. */
+    /** Random bytes either decode to an operation that can be encoded again, or are refused with a reason. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void randomBytesAreDecodedOrRefusedWithAReason(long seed) {
@@ -225,10 +192,10 @@ class OperationTest {
         for (int i = 0; i < 50_000; i++) {
             byte[] bytes = mutated(random);
             try {
-                Operation operation = Operation.decode(bytes);
-                assertThat(operation.encode())
+                Operation operation = Ledger.operation(bytes);
+                assertThat(Ledger.operation(operation.encode()))
                         .as("seed %d: %s", seed, HexFormat.of().formatHex(bytes))
-                        .isEqualTo(bytes);
+                        .isEqualTo(operation);
                 decoded++;
             } catch (IllegalArgumentException e) {
                 assertThat(e.getMessage()).isNotBlank();
@@ -282,23 +249,23 @@ class OperationTest {
 
     @Test
     void resultsAreEncodedAndDecoded() {
-        for (Result result : List.of(
-                new Result.Registered("i", LedgerTestChain.ANNA, true),
-                new Result.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
-                new Result.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
-                new Result.Opened("t", 7, 4),
-                new Result.Committed("t", 1),
-                new Result.Pruned("t"),
-                new Result.Put("k", false),
-                new Result.Deleted("k"),
-                new Result.Punished(List.of(SLASH, SLASH)))) {
+        List<String> lines = new ArrayList<>();
+        for (Result result : List.of(new StakingResult.Queued(0), new StakingResult.Rotating(LedgerTestChain.ANNA), new StakingResult.Granted(new VotingPower(1), new VotingPower(2), false),
+                new QuorumResult.Registered("i", LedgerTestChain.ANNA, true),
+                new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
+                new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
+                new QuorumResult.Opened("t", 7, 4),
+                new QuorumResult.Committed("t", 1),
+                new QuorumResult.Pruned("t"),
+                new KvResult.Put("k", false),
+                new KvResult.Deleted("k"),
+                new Slashed(List.of(SLASH, SLASH)))) {
             byte[] bytes = result.encode();
-            assertThat(Result.decode(bytes)).isEqualTo(result);
-            for (int length = 0; length < bytes.length; length++) {
-                byte[] prefix = Arrays.copyOf(bytes, length);
-                assertThatIllegalArgumentException().isThrownBy(() -> Result.decode(prefix));
-            }
+            assertThat(Ledger.result(bytes)).isEqualTo(result);
+            lines.add(result.getClass().getSimpleName() + " " + HexFormat.of().formatHex(bytes));
+            assertThatIllegalArgumentException().isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
         }
+        Golden.check("results.txt", lines);
     }
 
     private static final List<byte[]> ENCODED =

@@ -1,17 +1,20 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.module.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quorate.chain.staking.Slash;
-import io.quorate.chain.staking.Slash.Reason;
+import io.quorate.chain.slashing.Slash;
+import io.quorate.chain.slashing.Slash.Reason;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Operation.Join;
-import io.quorate.ledger.Operation.Leave;
-import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.Operation.Unjail;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -104,7 +107,7 @@ class PenaltyTest {
 
         Result result = chain.succeed("whoever", new SubmitEvidence(ofRed));
 
-        assertThat(((Result.Punished) result).slashes())
+        assertThat(((Slashed) result).slashes())
                 .as("the receipt lists all penalties")
                 .extracting(
                         Slash::account, Slash::reason, slash -> slash.penalty().units())
@@ -113,7 +116,7 @@ class PenaltyTest {
                         tuple(StakingChain.account("b"), Reason.COLLUSION, 1_000L),
                         tuple(StakingChain.account("c"), Reason.COLLUSION, 1_000L),
                         tuple(StakingChain.account("d"), Reason.COLLUSION, 1_000L));
-        assertThat(chain.events(Ledger.VALIDATOR_SLASHED))
+        assertThat(chain.events(EvidenceRules.VALIDATOR_SLASHED))
                 .extracting(event ->
                         event.fields().get("name") + " " + event.fields().get("reason"))
                 .containsExactly("a Equivocation", "a Collusion", "b Collusion", "c Collusion", "d Collusion");
@@ -313,7 +316,7 @@ class PenaltyTest {
         Result result = chain.succeed("whoever", new SubmitEvidence(evidence));
 
         Slash slash = chain.queries().slashes(0, 1).get(0);
-        assertThat(result).isEqualTo(new Result.Punished(List.of(slash)));
+        assertThat(result).isEqualTo(new Slashed(List.of(slash)));
         assertThat(slash.account()).isEqualTo(StakingChain.account("d"));
         assertThat(slash.key()).isEqualTo(StakingChain.votes("d").publicKey());
         assertThat(slash.reason()).isEqualTo(Reason.EQUIVOCATION);
@@ -401,7 +404,7 @@ class PenaltyTest {
         StakingChain chain = StakingChain.of(10, 10);
         byte[] bytes = new SubmitEvidence(chain.equivocation("b", ONE, 7)).encode();
 
-        assertThat(Operation.decode(bytes).encode()).isEqualTo(bytes);
+        assertThat(Ledger.operation(bytes).encode()).isEqualTo(bytes);
         assertThat(chain.ledger().accusation(chain.equivocation("b", ONE, 7))).isEqualTo(bytes);
     }
 

@@ -1,19 +1,22 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.CommitBallot;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RevealBallot;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
@@ -94,7 +97,7 @@ final class Poll {
         Status status = Status.OPEN;
         for (String vote : votes.split(" ", -1)) {
             String[] parts = vote.split("=", -1);
-            status = ((Result.Voted) chain.succeed(BEN, cast(parts[0], parts[1]))).status();
+            status = ((QuorumResult.Voted) chain.succeed(BEN, cast(parts[0], parts[1]))).status();
         }
         return status;
     }
@@ -129,7 +132,7 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> committing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((Result.Committed) chain.succeed(BEN, operations)).commitCount();
+        return ((QuorumResult.Committed) chain.succeed(BEN, operations)).commitCount();
     }
 
     FailureCode refusedCommit(String instance, String value) {
@@ -141,7 +144,7 @@ final class Poll {
         Operation[] operations = List.of(votes.split(" ", -1)).stream()
                 .map(vote -> revealing(vote.split("=", -1)[0], vote.split("=", -1)[1]))
                 .toArray(Operation[]::new);
-        return ((Result.Voted) chain.succeed(BEN, operations)).status();
+        return ((QuorumResult.Voted) chain.succeed(BEN, operations)).status();
     }
 
     FailureCode refusedReveal(String instance, String value) {

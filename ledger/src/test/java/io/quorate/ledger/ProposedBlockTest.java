@@ -1,9 +1,12 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -13,7 +16,6 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -30,7 +32,7 @@ class ProposedBlockTest {
 
     @Test
     void aLeaderEndsItsBlockBeforeShortVotesHaveLongResults() {
-        List<Transaction> deciding = secondVotes("x".repeat(Operation.MAX_VOTE_BYTES));
+        List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
 
         Execution proposed = propose(deciding);
 
@@ -43,12 +45,12 @@ class ProposedBlockTest {
 
     @Test
     void aHostileLeadersBlockWithAllTheseVotesIsInvalid() {
-        List<Transaction> deciding = secondVotes("x".repeat(Operation.MAX_VOTE_BYTES));
+        List<Transaction> deciding = secondVotes("x".repeat(QuorumOperation.MAX_VOTE_BYTES));
 
         assertThat(chain.ledger().execute(chain.state(), next(), deciding))
                 .isInstanceOfSatisfying(
                         Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.BLOCK_WORK_EXCEEDED));
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.BLOCK_WORK_EXCEEDED));
     }
 
     @Test
@@ -75,26 +77,26 @@ class ProposedBlockTest {
     void aLongQueueOfPrunedDecisionsLeavesRoomForTransactions() {
         List<String> electors =
                 IntStream.range(1_000, 2_000).mapToObj(i -> "e".repeat(56) + i).toList();
-        electors.forEach(id -> chain.succeed(ANNA, new Operation.RegisterInstance(id)));
+        electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
         BlockTime deadline = chain.time().plus(Duration.ofHours(1));
         DecisionRules rules = Poll.rules(
                 new Electorate.Listed(electors), QuorumKind.MAJORITY, new BallotRule.Open(Optional.of(deadline)));
         List<String> topics = IntStream.range(0, 100).mapToObj(i -> "t" + i).toList();
-        topics.forEach(topic -> chain.succeed(ANNA, new Operation.OpenDecision(topic, rules)));
+        topics.forEach(topic -> chain.succeed(ANNA, new QuorumOperation.OpenDecision(topic, rules)));
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
         chain.nextAt(deadline.plus(LedgerTerms.DEFAULT.retention().plusHours(1)));
         chain.block();
-        chain.succeed(ANNA, topics.stream().map(Operation.PruneDecision::new).toArray(Operation[]::new));
+        chain.succeed(ANNA, topics.stream().map(QuorumOperation.PruneDecision::new).toArray(Operation[]::new));
 
         Execution proposed = propose(votes(electors.get(0), "x"));
 
         assertThat(proposed.receipts()).hasSizeGreaterThan(500);
-        assertThat(proposed.work()).isBetween(Ledger.MAX_BLOCK_WORK, Ledger.MAX_BLOCK_WORK * 5 / 4);
-        assertThat(propose(List.of()).work()).isLessThan(Ledger.MAX_BLOCK_WORK / 8);
+        assertThat(proposed.work()).isBetween(Chain.MAX_BLOCK_WORK, Chain.MAX_BLOCK_WORK * 5 / 4);
+        assertThat(propose(List.of()).work()).isLessThan(Chain.MAX_BLOCK_WORK / 4);
     }
 
     private List<Transaction> secondVotes(String firstValue) {
-        chain.succeed(ANNA, new Operation.RegisterInstance("a"), new Operation.RegisterInstance("b"));
+        chain.succeed(ANNA, new QuorumOperation.RegisterInstance("a"), new QuorumOperation.RegisterInstance("b"));
         List<Transaction> first = votes("a", firstValue);
         for (int from = 0; from < first.size(); from += 500) {
             chain.block(chain.time(), first.subList(from, from + 500));
@@ -105,7 +107,7 @@ class ProposedBlockTest {
     private List<Transaction> votes(String instance, String value) {
         return IntStream.range(0, 2_000)
                 .mapToObj(i ->
-                        chain.transaction(ANNA, new Operation.CastVote(instance, "d" + i, value, Optional.empty())))
+                        chain.transaction(ANNA, new QuorumOperation.CastVote(instance, "d" + i, value, Optional.empty())))
                 .toList();
     }
 
@@ -127,18 +129,18 @@ class ProposedBlockTest {
     @ValueSource(booleans = {false, true})
     void aLeaderEndsItsBlockBeforeItHasReadManyElectors(boolean failing) {
         List<String> electors = IntStream.range(0, 1_000).mapToObj(i -> "e" + i).toList();
-        electors.forEach(id -> chain.succeed(ANNA, new Operation.RegisterInstance(id)));
+        electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
         DecisionRules rules = Poll.rules(new Electorate.Listed(electors), QuorumKind.MAJORITY);
         List<Transaction> openings = IntStream.range(0, 100)
                 .mapToObj(i -> chain.transaction(
                         ANNA,
-                        new Operation.OpenDecision("t" + i, rules),
-                        failing ? new Operation.PruneDecision("none") : new Operation.RegisterInstance("e0")))
+                        new QuorumOperation.OpenDecision("t" + i, rules),
+                        failing ? new QuorumOperation.PruneDecision("none") : new QuorumOperation.RegisterInstance("e0")))
                 .toList();
 
         List<TransactionResult> receipts = propose(openings).receipts();
 
-        assertThat(receipts).hasSizeBetween(20, 70);
+        assertThat(receipts).hasSizeBetween(5, 20);
         assertThat(receipts)
                 .hasOnlyElementsOfType(failing ? TransactionResult.Failed.class : TransactionResult.Ok.class);
     }

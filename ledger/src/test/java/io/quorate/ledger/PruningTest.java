@@ -1,5 +1,9 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.TOPIC;
@@ -8,16 +12,15 @@ import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.PruneDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -44,7 +47,7 @@ class PruningTest {
         DecisionView before = poll.view();
 
         assertThat(poll.then(3_800).chain.succeed(ANNA, new PruneDecision(TOPIC)))
-                .isEqualTo(new Result.Pruned(TOPIC));
+                .isEqualTo(new QuorumResult.Pruned(TOPIC));
 
         DecisionView after = poll.view();
         assertThat(after.pruned()).isTrue();
@@ -59,7 +62,7 @@ class PruningTest {
         assertThat(after.electors()).isEmpty();
         assertThat(poll.refusedVote("c", "stew")).isEqualTo(FailureCode.DECISION_CLOSED);
         assertThat(poll.refusedPrune()).isEqualTo(FailureCode.ALREADY_PRUNED);
-        assertThat(poll.chain.events(Ledger.DECISION_PRUNED)).hasSize(1);
+        assertThat(poll.chain.events(QuorumEvents.DECISION_PRUNED)).hasSize(1);
     }
 
     @Test
@@ -122,7 +125,7 @@ class PruningTest {
                 .count();
     }
 
-    /** Each block drops a few hundred votes of a large decision. Queries hide the remaining ones. */
+    /** The call drops a part of a large decision, and upkeep the rest. Queries hide the remaining ones. */
     @Test
     void aBlockDropsABoundedNumberOfVotes() {
         LedgerTestChain chain = new LedgerTestChain(HOUR);
@@ -157,12 +160,10 @@ class PruningTest {
         while (chain.queries().usage(BEN).bytes() > registered + results) {
             int before = chain.size();
             chain.block();
-            assertThat(before - chain.size()).isLessThan(256 * 6);
+            assertThat(before - chain.size()).isLessThan(3_000);
             blocks++;
         }
-        assertThat(blocks)
-                .as("501 votes, 1,000 listed in sixteens, and one vote, 256 a block")
-                .isEqualTo(3);
+        assertThat(blocks).isOne();
         assertThat(chain.queries().usage(ANNA).bytes()).isEqualTo(2 * (128 + 1));
     }
 
@@ -172,7 +173,7 @@ class PruningTest {
      */
     @Test
     void onlyTheResultStaysChargedAfterPruning() {
-        String large = "v".repeat(Operation.MAX_VOTE_BYTES);
+        String large = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
         for (QuorumKind quorum : List.of(QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)) {
             Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
             long bens = poll.chain.queries().usage(BEN).bytes();
@@ -242,7 +243,7 @@ class PruningTest {
                             .map(RegisterInstance::new)
                             .toArray(Operation[]::new));
         }
-        int each = 20;
+        int each = 5;
         for (int block = 0; block < 4; block++) {
             List<Transaction> transactions = new ArrayList<>();
             BallotRule soon = new BallotRule.Open(Optional.of(chain.time().plus(Duration.ofSeconds(2))));

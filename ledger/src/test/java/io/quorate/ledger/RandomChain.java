@@ -1,11 +1,11 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.Operation.Leave;
-import io.quorate.ledger.Operation.SubmitEvidence;
-import io.quorate.ledger.Operation.Unjail;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.protocol.types.Epoch;
 import java.util.ArrayList;
 import java.util.List;

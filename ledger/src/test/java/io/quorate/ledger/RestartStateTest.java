@@ -1,5 +1,12 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.Chain;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.snapshot.RestartState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.state.StateTree;
@@ -34,7 +41,7 @@ class RestartStateTest {
     private static final ChainId NEW = new ChainId(Sha256.hash(new byte[] {9}));
 
     /** Replaces a state by the first one of a restarted chain, in parts of some size, and returns that chain's ledger. */
-    static Ledger restart(Genesis old, List<Genesis.Member> members, SortedMap<StateKey, byte[]> state, int part) {
+    static Chain restart(Genesis old, List<Genesis.Member> members, SortedMap<StateKey, byte[]> state, int part) {
         Genesis genesis = old.restarted(
                 NEW,
                 old.time(),
@@ -51,7 +58,7 @@ class RestartStateTest {
             writer.accept(RestartState.inherit(reader, entries.subList(i, Math.min(i + part, entries.size()))));
         }
         new DerivedEntries(reader, writer).add(entries(state));
-        return Ledger.of(genesis, StakingChain.SCHEME, StakingChain.SCHEME);
+        return Ledger.chain(genesis, StakingChain.SCHEME, StakingChain.SCHEME);
     }
 
     private static List<StateEntry> entries(SortedMap<StateKey, byte[]> state) {
@@ -90,7 +97,7 @@ class RestartStateTest {
         poll.chain.restart(7);
         poll.chain.succeed(
                 LedgerTestChain.BEN,
-                new Operation.CommitBallot(
+                new QuorumOperation.CommitBallot(
                         "b", Poll.TOPIC, Commitment.of(NEW, Poll.TOPIC, "b", "soup", Poll.nonce("b"))));
 
         assertThat(poll.refusedCommit("a", "stew")).isEqualTo(FailureCode.ALREADY_VOTED);
@@ -101,12 +108,12 @@ class RestartStateTest {
     @Test
     void aTransactionOfTheOldChainIsNotProvenAbsent() {
         LedgerTestChain chain = LedgerTestChain.fresh();
-        Transaction old = chain.transaction(LedgerTestChain.BEN, new Operation.RegisterInstance("a"));
+        Transaction old = chain.transaction(LedgerTestChain.BEN, new QuorumOperation.RegisterInstance("a"));
         chain.block(old);
         chain.restart(7);
         chain.block(old.expiry().plus(Duration.ofMinutes(2)), List.of());
 
-        assertThat(chain.queries().absence(old.id(), old.expiry())).isEqualTo(new Absence.Executed());
+        assertThat(new ChainQueries(chain.state()).absence(old.id(), old.expiry())).isEqualTo(new Absence.Executed());
     }
 
     @Test
@@ -115,7 +122,7 @@ class RestartStateTest {
         Evidence evidence = chain.equivocation("a", chain.epoch(), 3);
         chain.restartWithFirst(2);
 
-        assertThat(chain.fail("b", new Operation.SubmitEvidence(evidence))).contains("INVALID_EVIDENCE");
+        assertThat(chain.fail("b", new SubmitEvidence(evidence))).contains("INVALID_EVIDENCE");
         assertThat(chain.fail("d", StakingChain.join("d"))).contains("NOT_A_VALIDATOR");
         assertThat(chain.fail("x", StakingChain.join("x"))).contains("NOT_A_VALIDATOR");
         assertThat(chain.endEpoch().total()).isEqualTo(new VotingPower(200));

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.snapshot.DerivedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,7 +69,7 @@ class RestoredStateTest {
         TreeMap<StateKey, byte[]> state = new TreeMap<>();
         for (StateEntry entry : provable(chain.entries())) {
             byte[] value = entry.value();
-            for (int at : new int[] {0, value.length / 2, value.length - 1}) {
+            for (int at : value.length == 0 ? new int[0] : new int[] {0, value.length / 2, value.length - 1}) {
                 byte[] changed = value.clone();
                 changed[at] ^= 1;
                 refuses(state, chain.root(), entry.key(), changed);

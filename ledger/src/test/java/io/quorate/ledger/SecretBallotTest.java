@@ -1,5 +1,7 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.ballots.Commitment;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.commitment;
 import static io.quorate.ledger.Poll.listed;
@@ -7,16 +9,16 @@ import static io.quorate.ledger.Poll.nonce;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.Operation.CommitBallot;
-import io.quorate.ledger.Operation.RevealBallot;
-import io.quorate.ledger.decisions.Ballot;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.SealedBallot;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import java.util.Arrays;
@@ -138,7 +140,7 @@ class SecretBallotTest {
         Poll poll = poll();
         RevealBallot[] same =
                 Collections.nCopies(100, Poll.revealing("a", "soup")).toArray(RevealBallot[]::new);
-        RevealBallot[] many = IntStream.rangeClosed(0, Ledger.MAX_REVEALED)
+        RevealBallot[] many = IntStream.rangeClosed(0, 16)
                 .mapToObj(number -> new RevealBallot("a", "topic" + number, "soup", nonce("a")))
                 .toArray(RevealBallot[]::new);
 
@@ -270,7 +272,7 @@ class SecretBallotTest {
         assertThat(poll.viewAt(200).result()).contains("y");
         poll.then(200).chain.block();
         assertThat(poll.view().result()).contains("y");
-        assertThat(poll.chain.events(Ledger.DECISION_MADE)).hasSize(1);
+        assertThat(poll.chain.events(QuorumEvents.DECISION_MADE)).hasSize(1);
         assertThat(poll.chain.queries().summary().decided()).isEqualTo(1);
     }
 
@@ -346,10 +348,10 @@ class SecretBallotTest {
         poll.commit("a=x b=x c=x");
         poll.then(100).reveal("b=x a=x c=x");
 
-        assertThat(poll.chain.events(Ledger.BALLOT_COMMITTED))
+        assertThat(poll.chain.events(QuorumEvents.BALLOT_COMMITTED))
                 .extracting(event -> event.fields().get("instanceId"))
                 .containsExactly("a", "b", "c");
-        assertThat(poll.chain.events(Ledger.VOTE_CAST))
+        assertThat(poll.chain.events(QuorumEvents.VOTE_CAST))
                 .extracting(event ->
                         event.fields().get("instanceId") + event.fields().get("voteCount"))
                 .containsExactly("b1", "a2", "c3");
@@ -378,6 +380,6 @@ class SecretBallotTest {
                         .closing())
                 .isEmpty();
         poll.then(100).chain.block();
-        assertThat(poll.chain.events(Ledger.DECISION_CLOSED)).isEmpty();
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED)).isEmpty();
     }
 }

@@ -1,10 +1,16 @@
 package io.quorate.ledger;
 
+import java.util.SortedMap;
+import io.quorate.chain.Chain;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -14,10 +20,10 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation.GrantStake;
-import io.quorate.ledger.Operation.Join;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.Operation.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.GrantStake;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
@@ -69,7 +75,7 @@ final class StakingChain {
     private static final Map<String, Signer> SIGNERS = new ConcurrentHashMap<>();
 
     final Genesis genesis;
-    private Ledger ledger;
+    private Chain ledger;
     private final TreeMap<StateKey, byte[]> entries = new TreeMap<>();
     private final TreeMap<Epoch, ValidatorSet> sets = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
@@ -83,19 +89,8 @@ final class StakingChain {
     private Hash history = Hash.ZERO;
 
     private StakingChain(Staking staking, List<Genesis.Member> members) {
-        genesis = new Genesis(
-                CHAIN,
-                "staking",
-                true,
-                time,
-                SCHEME.id(),
-                Duration.ofMillis(250),
-                Duration.ofSeconds(1),
-                Duration.ofMinutes(1),
-                new BlockLimits(1 << 20, MAX_BLOCK_TRANSACTIONS),
-                members,
-                staking);
-        ledger = Ledger.of(genesis, SCHEME, SCHEME);
+        genesis = new Genesis(CHAIN, "staking", true, time, SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofMinutes(1), new BlockLimits(1 << 20, MAX_BLOCK_TRANSACTIONS), members).withStaking(staking).withModules(Ledger.SPECS);
+        ledger = Ledger.chain(genesis, SCHEME, SCHEME);
         Execution execution = ledger.genesis(genesis);
         store(execution);
         sets.put(epoch, execution.next());
@@ -250,14 +245,14 @@ final class StakingChain {
         TransactionResult receipt = apply(name, operations);
         assertThat(receipt).as("%s", receipt).isInstanceOf(TransactionResult.Ok.class);
         List<byte[]> results = ((TransactionResult.Ok) receipt).results();
-        return Result.decode(results.get(results.size() - 1));
+        return Ledger.result(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     String fail(String name, Operation... operations) {
         TransactionResult receipt = apply(name, operations);
         assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
-        return Failure.of((TransactionResult.Failed) receipt).reason().code().name();
+        return ((TransactionResult.Failed) receipt).code();
     }
 
     void accuse(Evidence evidence) {
@@ -373,12 +368,12 @@ final class StakingChain {
         return entries.size();
     }
 
-    Ledger ledger() {
+    Chain ledger() {
         return ledger;
     }
 
-    LedgerQueries queries() {
-        return new LedgerQueries(state());
+    ChainQueries queries() {
+        return new ChainQueries(state());
     }
 
     BlockTime time() {
@@ -422,5 +417,9 @@ final class StakingChain {
     /** All events so far with this name. */
     List<Event> events(String name) {
         return events.stream().filter(event -> event.name().equals(name)).toList();
+    }
+
+    SortedMap<StateKey, byte[]> entries() {
+        return entries;
     }
 }

@@ -1,11 +1,14 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Operation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -25,10 +28,10 @@ class SupermajorityTest {
         LedgerTestChain chain = LedgerTestChain.fresh();
         chain.succeed(
                 LedgerTestChain.ANNA,
-                new Operation.OpenDecision("t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
+                new QuorumOperation.OpenDecision("t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
         for (int i = 1; i <= needed; i++) {
-            Result.Voted voted = (Result.Voted) chain.succeed(
-                    BEN, new Operation.RegisterInstance("i" + i), new CastVote("i" + i, "t", "v", Optional.empty()));
+            QuorumResult.Voted voted = (QuorumResult.Voted) chain.succeed(
+                    BEN, new QuorumOperation.RegisterInstance("i" + i), new CastVote("i" + i, "t", "v", Optional.empty()));
             assertThat(voted.quorum()).isEqualTo(needed);
             assertThat(voted.quorumReached()).isEqualTo(i == needed);
         }
@@ -59,12 +62,12 @@ class SupermajorityTest {
         assertThat(poll.view().result()).isEmpty();
         assertThat(poll.view().voteCount()).isEqualTo(5);
         assertThat(poll.refusedVote("f", "x")).isEqualTo(FailureCode.DECISION_CLOSED);
-        assertThat(poll.chain.events(Ledger.DECISION_CLOSED))
+        assertThat(poll.chain.events(QuorumEvents.DECISION_CLOSED))
                 .containsExactly(new Event(
-                        Ledger.DECISION_CLOSED,
+                        QuorumEvents.DECISION_CLOSED,
                         new TreeMap<>(Map.of(
                                 "decision", "lunch", "status", "NO_CONSENSUS", "voteCount", "5", "quorum", "4"))));
-        assertThat(poll.chain.events(Ledger.DECISION_MADE)).isEmpty();
+        assertThat(poll.chain.events(QuorumEvents.DECISION_MADE)).isEmpty();
         assertThat(poll.chain.queries().usage(LedgerTestChain.ANNA).openDecisions())
                 .isZero();
         assertThat(poll.chain.queries().summary().decided()).isZero();

@@ -2,7 +2,7 @@ package io.quorate.ledger;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;

@@ -1,5 +1,7 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
@@ -9,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Elector;
@@ -21,7 +23,6 @@ import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
@@ -54,7 +55,7 @@ class WeightingTest {
     }
 
     private static Status vote(LedgerTestChain chain, PublicKey sender, String instance, String value) {
-        return ((Result.Voted) chain.succeed(sender, new CastVote(instance, "t", value, Optional.empty()))).status();
+        return ((QuorumResult.Voted) chain.succeed(sender, new CastVote(instance, "t", value, Optional.empty()))).status();
     }
 
     private static DecisionView view(LedgerTestChain chain) {
@@ -238,7 +239,7 @@ class WeightingTest {
     }
 
     private static List<Long> weights(StakingChain chain, String topic) {
-        return chain.queries().decision(topic, chain.time()).orElseThrow().electors().stream()
+        return new LedgerQueries(chain.queries().state()).decision(topic, chain.time()).orElseThrow().electors().stream()
                 .map(Elector::weight)
                 .toList();
     }
@@ -248,11 +249,11 @@ class WeightingTest {
     @Test
     void theLargestAndTheSmallestWeightsAddUpExactly() {
         long huge = VotingPower.LIMIT - 3;
-        LedgerTestChain chain = chain(huge, 2, LedgerTerms.WEIGHT_LIMIT);
+        LedgerTestChain chain = chain(huge, 2, (1L << 60));
         chain.succeed(
                 BEN,
                 new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
-        long total = huge + 2 + LedgerTerms.WEIGHT_LIMIT + 1;
+        long total = huge + 2 + (1L << 60) + 1;
         assertThat(view(chain).rules().electors().weight()).isEqualTo(total);
 
         assertThat(vote(chain, ALICE, "alice", "x")).as("2^61 - 3 of 3 * 2^60").isEqualTo(Status.OPEN);

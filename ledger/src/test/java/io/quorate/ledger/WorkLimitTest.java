@@ -1,13 +1,19 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.ChainFailures;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.work.Price;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RotateKey;
-import io.quorate.ledger.Operation.SubmitEvidence;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.Transaction;
@@ -47,7 +53,7 @@ class WorkLimitTest {
         assertThat(chain.outcome(block))
                 .isInstanceOfSatisfying(
                         Outcome.Invalid.class,
-                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Ledger.BLOCK_WORK_EXCEEDED));
+                        invalid -> assertThat(invalid.refusal().code()).isEqualTo(Chain.BLOCK_WORK_EXCEEDED));
     }
 
     @Test
@@ -56,7 +62,7 @@ class WorkLimitTest {
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         Operation[] deciding = new Operation[Transaction.MAX_OPERATIONS];
         for (int i = 0; i < deciding.length; i++) {
-            chain.succeed(ANNA, new CastVote("a", "t" + i, "x".repeat(Operation.MAX_VOTE_BYTES), Optional.empty()));
+            chain.succeed(ANNA, new CastVote("a", "t" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES), Optional.empty()));
             deciding[i] = new CastVote("b", "t" + i, "y", Optional.empty());
         }
         List<Transaction> five = Stream.generate(() -> chain.transaction(ANNA, deciding))
@@ -66,10 +72,10 @@ class WorkLimitTest {
         assertThat(chain.tryBlock(chain.time(), five)).isInstanceOf(Outcome.Invalid.class);
         assertThat(chain.block(chain.time(), five.subList(0, 4)))
                 .allSatisfy(receipt -> assertThat(
-                                Failure.of((TransactionResult.Failed) receipt).reason())
-                        .isEqualTo(FailureReason.WORK_LIMIT_EXCEEDED));
+                                Failure.of((TransactionResult.Failed) receipt).code())
+                        .isEqualTo(ChainFailures.WORK_LIMIT_EXCEEDED.code()));
         assertThat(chain.decision("t0").orElseThrow().voteCount()).isOne();
-        assertThat(chain.events(Ledger.DECISION_MADE)).isEmpty();
+        assertThat(chain.events(QuorumEvents.DECISION_MADE)).isEmpty();
         chain.succeed(ANNA, Arrays.copyOf(deciding, deciding.length / 2));
     }
 
@@ -78,7 +84,7 @@ class WorkLimitTest {
         assertThat(Price.TRANSACTION.units()
                         + Transaction.MAX_OPERATIONS * Price.OPERATION.units()
                         + Transaction.MAX_EVIDENCE_BYTES * Price.BYTE_READ.units())
-                .isLessThan(Ledger.MAX_TRANSACTION_WORK);
+                .isLessThan(Chain.MAX_TRANSACTION_WORK);
     }
 
     @Test
@@ -95,6 +101,6 @@ class WorkLimitTest {
         Execution execution =
                 (Execution) chain.outcome(List.of(chain.transaction(ANNA, new RegisterInstance("i")), large));
         assertThat(execution.receipts()).hasOnlyElementsOfType(TransactionResult.Ok.class);
-        assertThat(execution.work()).isGreaterThan(Ledger.MAX_BLOCK_WORK);
+        assertThat(execution.work()).isGreaterThan(Chain.MAX_BLOCK_WORK);
     }
 }

@@ -1,16 +1,18 @@
 package io.quorate.ledger;
 
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Space;
-import io.quorate.ledger.Operation.CastVote;
-import io.quorate.ledger.Operation.CommitBallot;
-import io.quorate.ledger.Operation.OpenDecision;
-import io.quorate.ledger.Operation.RegisterInstance;
-import io.quorate.ledger.Operation.RevealBallot;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -87,10 +89,9 @@ class WorkTest {
         }
         chain.succeed(ANNA, vote("a", Optional.of(9)));
 
-        // Leaves: the decision, the vote and the sender's usage. Derived: the tally and the number of the instance's
-        // vote.
+        // Leaves: the decision, the vote and the sender's usage.
         Work second = work(vote("b", Optional.empty()));
-        assertThat(second).isEqualTo(new Work(3, 2, 5));
+        assertThat(second).isEqualTo(new Work(3, 0, 4));
         chain.succeed(ANNA, vote("b", Optional.empty()), vote("c", Optional.empty()));
         assertThat(work(vote("d", Optional.empty()))).isEqualTo(second);
     }
@@ -102,7 +103,7 @@ class WorkTest {
         }
         chain.succeed(ANNA, new OpenDecision("t", LISTED));
 
-        assertThat(work(vote("b", Optional.empty()))).isEqualTo(new Work(3, 2, 6));
+        assertThat(work(vote("b", Optional.empty()))).isEqualTo(new Work(3, 0, 4));
     }
 
     @Test
@@ -120,27 +121,27 @@ class WorkTest {
                                 new BallotRule.Secret(commits, new BlockTime(Long.MAX_VALUE)))));
         Bytes nonce = Bytes.of(new byte[32]);
         CommitBallot commit = new CommitBallot("a", "t", Commitment.of(LedgerTestChain.CHAIN, "t", "a", "v", nonce));
-        assertThat(work(commit)).isEqualTo(new Work(3, 1, 4));
+        assertThat(work(commit)).isEqualTo(new Work(3, 0, 3));
 
         chain.succeed(ANNA, commit, new CommitBallot("b", "t", commit.commitment()));
         chain.nextAt(commits);
         chain.block();
-        assertThat(work(new RevealBallot("a", "t", "v", nonce))).isEqualTo(new Work(3, 1, 6));
+        assertThat(work(new RevealBallot("a", "t", "v", nonce))).isEqualTo(new Work(3, 0, 3));
     }
 
     @Test
-    void aListedElectorateWritesOneMoreLeafWhateverItsLength() {
+    void aListedElectorateWritesALeafForEachElector() {
         chain.succeed(
                 ANNA,
                 Arrays.stream(new String[] {"a", "b", "c", "d"})
                         .map(RegisterInstance::new)
                         .toArray(Operation[]::new));
 
-        // The decision, the list, the sender's usage, and the counts of the whole state.
+        // The decision, its number, the usage and the totals; the list and four electors; the deadline and its index.
         Work listed = work(new OpenDecision("t", LISTED));
-        assertThat(listed.leaves()).isEqualTo(4);
+        assertThat(listed.leaves()).isEqualTo(11);
         assertThat(work(new OpenDecision("t", DecisionRules.ofFirst(3))).leaves())
-                .isEqualTo(3);
+                .isEqualTo(4);
     }
 
     private static CastVote vote(String instance, Optional<Integer> total) {

@@ -199,7 +199,7 @@ public final class Samples {
         TransactionId id = new TransactionId(hash());
         if (random.nextBoolean()) {
             return new TransactionResult.Failed(
-                    id, random.nextInt(256), "CODE_" + random.nextInt(9), new byte[] {1, 0, -23});
+                    id, random.nextInt(256), "kv", "CODE_" + random.nextInt(9), new byte[] {1, 0, -23});
         }
         return new TransactionResult.Ok(
                 id,

@@ -1,8 +1,9 @@
 package io.quorate.simulator;
 
+import io.quorate.ledger.Ledger;
+import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
@@ -10,7 +11,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -141,7 +142,7 @@ class CharactersTest {
                         List.of(new ByzantineValidator(2, List.of(kind))),
                         Conditions.healthy(Delays.LAN),
                         List.of(),
-                        new Chain(250, 100, 250),
+                        new ChainSettings(250, 100, 250),
                         new ClientLoad(false, 20, true),
                         400),
                 observer);
@@ -161,7 +162,7 @@ class CharactersTest {
             public void finalized(long now, int machine, Round round, Block block) {
                 block.transactions().stream()
                         .map(transaction -> transaction.operations().get(0))
-                        .filter(bytes -> Operation.decode(bytes) instanceof Operation.SubmitEvidence)
+                        .filter(bytes -> Ledger.operation(bytes) instanceof SubmitEvidence)
                         .forEach(bytes -> accusations[0]++);
             }
         };
@@ -221,7 +222,7 @@ class CharactersTest {
                 liars,
                 new Conditions(Delays.parse("1..40ms"), 0.03, 0, 0),
                 List.of(),
-                new Chain(250, 200, 3_000),
+                new ChainSettings(250, 200, 3_000),
                 new ClientLoad(false, 20),
                 40);
     }

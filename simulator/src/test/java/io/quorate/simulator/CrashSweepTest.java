@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -129,7 +129,7 @@ class CrashSweepTest {
                 List.of(),
                 Conditions.healthy(Delays.LAN),
                 checkpoints ? List.of(new Fault.Checkpoints(0, 3), crash) : List.of(crash),
-                new Chain(100, 60, 700),
+                new ChainSettings(100, 60, 700),
                 new ClientLoad(false, 20),
                 VIEWS);
     }

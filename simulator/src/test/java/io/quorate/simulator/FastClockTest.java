@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -26,7 +26,7 @@ class FastClockTest {
                 List.of(),
                 Conditions.healthy(Delays.LAN),
                 List.of(faults),
-                new Chain(250, 1_000, 600_000),
+                new ChainSettings(250, 1_000, 600_000),
                 new ClientLoad(false, 100),
                 20,
                 MILLIS,

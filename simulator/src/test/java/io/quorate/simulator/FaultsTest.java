@@ -8,7 +8,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -56,7 +56,7 @@ class FaultsTest {
                 List.of(),
                 conditions,
                 List.of(faults),
-                new Chain(100, 50, 1_000),
+                new ChainSettings(100, 50, 1_000),
                 new ClientLoad(false, 20, true),
                 views);
         RunResult runResult = Simulation.run(scenario, new RunObserver() {
@@ -279,7 +279,7 @@ class FaultsTest {
                 List.of(),
                 Conditions.healthy(Delays.LAN),
                 List.of(),
-                new Chain(100, 50, 1_000),
+                new ChainSettings(100, 50, 1_000),
                 new ClientLoad(false, 20),
                 60);
         assertThat(Simulation.run(scenario).answers()).isGreaterThan(10);

@@ -6,7 +6,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.evidence.Forensics;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -38,7 +38,7 @@ class SchemesTest {
                 List.of(new ByzantineValidator(1, List.of(kind))),
                 new Conditions(Delays.parse("1..40ms"), 0.03, 0, 0),
                 List.of(),
-                new Chain(250, 200, 3_000, scheme),
+                new ChainSettings(250, 200, 3_000, scheme),
                 new ClientLoad(false, 20),
                 10));
     }

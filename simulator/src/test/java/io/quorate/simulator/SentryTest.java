@@ -7,7 +7,7 @@ import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -78,7 +78,7 @@ class SentryTest {
                 List.of(),
                 Conditions.healthy(Delays.parse("5..15ms")),
                 faults,
-                new Chain(250, 250, 3_600_000),
+                new ChainSettings(250, 250, 3_600_000),
                 new ClientLoad(false, 10),
                 2 * VIEWS);
         assertThat(Simulation.run(scenario, counter).violation()).isEmpty();

@@ -6,7 +6,7 @@ import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -40,7 +40,7 @@ class SlowNetworkTest {
                 List.of(),
                 Conditions.healthy(Delays.parse(delays)),
                 List.of(),
-                new Chain(250, 250, 3_600_000),
+                new ChainSettings(250, 250, 3_600_000),
                 new ClientLoad(false, 5),
                 VIEWS);
 

@@ -17,7 +17,7 @@ import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -96,7 +96,7 @@ class SnapshotFaultsTest implements RunObserver {
                 byzantine,
                 Conditions.healthy(new Delays(Delays.Kind.UNIFORM, 10_000, 20_000)),
                 List.of(faults),
-                new Chain(100, 50, 1_000),
+                new ChainSettings(100, 50, 1_000),
                 new ClientLoad(false, 10, true),
                 1,
                 millis,

@@ -7,7 +7,7 @@ import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -67,7 +67,7 @@ class SplitTest {
                             List.of(new ByzantineValidator(LIAR, List.of(kind))),
                             Conditions.healthy(Delays.parse("1..40ms")),
                             List.of(),
-                            new Chain(250, 250, 3_600_000),
+                            new ChainSettings(250, 250, 3_600_000),
                             new ClientLoad(false, load),
                             60),
                     found);

@@ -204,7 +204,7 @@ final class StoredSamples {
                 receipts.add(
                         random.nextBoolean()
                                 ? new TransactionResult.Ok(transaction.id(), List.of())
-                                : new TransactionResult.Failed(transaction.id(), 0, "no", new byte[] {1, 2, 3}));
+                                : new TransactionResult.Failed(transaction.id(), 0, "kv", "no", new byte[] {1, 2, 3}));
             }
             boolean delete = random.nextInt(10) == 0;
             TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();

@@ -4,9 +4,6 @@ import java.util.List;
 
 /** A genesis file is invalid. The message is one line that lists all problems. */
 public final class GenesisException extends RuntimeException {
-    GenesisException(List<String> problems) {
-        super(String.join("; ", problems));
-    }
 
     GenesisException(String problem) {
         super(problem);

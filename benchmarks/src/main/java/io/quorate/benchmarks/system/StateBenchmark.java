@@ -1,15 +1,16 @@
 package io.quorate.benchmarks.system;
 
+import io.quorate.node.snapshot.Stores;
+import io.quorate.protocol.port.Application;
+import io.quorate.ledger.values.KvOperation;
 import com.sun.management.OperatingSystemMXBean;
-import io.quorate.chain.state.Bytes;
-import io.quorate.chain.state.TreePages;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -112,7 +113,7 @@ public final class StateBenchmark implements Runnable {
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 BasePath base = BasePath.open(directory.path());
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages())) {
+                        Stores.open(base, genesis, RocksLimits.DEFAULT)) {
             Chain chain = new Chain(genesis, store);
             for (long size : sizes) {
                 long measured = Math.min(size / 2, MAX_MEASURED);
@@ -141,7 +142,7 @@ public final class StateBenchmark implements Runnable {
     /** Adds blocks to a store, each transaction with new keys. */
     private final class Chain {
         private final Genesis genesis;
-        private final Ledger ledger;
+        private final Application ledger;
         private final BlockStore store;
         private Block head;
         private long keys;
@@ -151,7 +152,7 @@ public final class StateBenchmark implements Runnable {
         Chain(Genesis genesis, BlockStore store) {
             SignatureScheme ed25519 = SignatureSchemes.ed25519();
             this.genesis = genesis;
-            this.ledger = Ledger.of(genesis, ed25519, ed25519);
+            this.ledger = Ledger.chain(genesis, ed25519, ed25519);
             this.store = store;
             Commit first = GenesisBlock.of(genesis, ledger);
             store.commit(first);
@@ -176,7 +177,7 @@ public final class StateBenchmark implements Runnable {
         private Transaction transaction(BlockTime time, int operations) {
             List<byte[]> encoded = new ArrayList<>();
             for (int i = 0; i < operations; i++) {
-                encoded.add(new Operation.PutValue("key-" + keys++, Bytes.of(new byte[32]), Optional.empty()).encode());
+                encoded.add(new KvOperation.PutValue("key-" + keys++, Bytes.of(new byte[32]), Optional.empty()).encode());
             }
             return new Transaction.Draft(
                             genesis.chain(),

@@ -1,6 +1,6 @@
 package io.quorate.chain.staking;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.RecordReader;
 import io.quorate.chain.state.RecordWriter;

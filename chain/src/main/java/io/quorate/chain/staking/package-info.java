@@ -1,15 +1,12 @@
 /**
- * The state of validators: accounts with stake and score, the queue of pending set changes, past validator sets, grants
- * and penalties. See validators.md.
+ * Stake and the validator set. See validators.md.
  *
  * <pre>
- *   ValidatorAccount, ConsensusKeys, StakeTotals    accounts, the owners of consensus keys, total stake
- *   ActivationQueue, Production                     changes that wait for the epoch's end; blocks per proposer
- *   PastSets                                        the validator sets of the evidence window
- *   Grant, Slash, SlashRecords                      stake granted by the validators, and stake slashed
+ *   StakingOperation, StakingResult, StakingRules, GrantRules    the calls and their rules
+ *   ValidatorAccount, ConsensusKeys, StakeTotals, Grant          accounts, the owners of consensus keys, stake
+ *   ActivationQueue, Production, EpochEnd                        pending changes, blocks per proposer, the next set
+ *   PastSets                                                     the validator sets of the evidence window
  * </pre>
- *
- * <p>The rules for changes are in the parent package. Depends on {@code state}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.chain.staking;

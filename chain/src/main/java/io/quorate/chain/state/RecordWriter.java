@@ -1,5 +1,6 @@
 package io.quorate.chain.state;
 
+import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import java.nio.ByteBuffer;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Writes the ledger's compact binary records. Integers are big-endian; parts of variable length have a 4-byte length
+ * Writes the chain's compact binary records. Integers are big-endian; parts of variable length have a 4-byte length
  * prefix. Not thread-safe.
  */
 public final class RecordWriter {
@@ -77,23 +78,9 @@ public final class RecordWriter {
      * @throws IllegalArgumentException if the text has half a surrogate pair
      */
     public RecordWriter text(String text) {
-        return bytes(utf8(text));
+        return bytes(Encoding.utf8(text));
     }
 
-    /**
-     * The UTF-8 bytes of a text.
-     *
-     * @throws IllegalArgumentException if it has half a surrogate pair
-     */
-    public static byte[] utf8(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        // getBytes replaces unpaired surrogates, so the comparison detects them. A strict encoder is several times
-        // slower.
-        if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
-            throw new IllegalArgumentException("a text has half a surrogate pair, which UTF-8 cannot hold");
-        }
-        return bytes;
-    }
 
     public byte[] toBytes() {
         return Arrays.copyOf(buffer, length);

@@ -13,66 +13,36 @@ public enum Space {
     TREE_PAGE(0x00),
     /** Derived: ids of the transactions in the window. */
     KNOWN_TRANSACTION(0x01),
-    /** Derived: topics in the order their decisions opened. */
-    DECISION_ORDER(0x02),
-    /** Derived: the number of an instance's vote on a decision. */
-    VOTE_OF_INSTANCE(0x03),
-    /** Derived: the tally of each value of a decision. */
-    TALLY(0x04),
     /** Derived: accounts with stake, in the order of their creation; in a restored state, of their keys. For queries only. */
-    STAKE_ORDER(0x05),
-    /** Derived: the weight of a listed instance's vote, by the hash of the topic and the instance's id. */
-    ELECTOR(0x06),
-    /** Derived: the heap of decisions' deadlines. */
-    DEADLINE(0x07),
-    /** Derived: the position of a decision in that heap, by the decision's number. */
-    DEADLINE_PLACE(0x08),
-    /** Derived: the votes of each group of a decision, by the hash of the topic. */
-    GROUP_VOTES(0x09),
-    /** A sender's use of the limited resources, by key. */
-    ACCOUNT('a'),
+    STAKE_ORDER(0x02),
+    /** The index pages of modules' sorted tables, by {@code module/table/number}. */
+    TABLE_INDEX('I'),
+    /** The entries of modules, by {@code module/table/key}. */
+    TABLE('M'),
     /** The range of epochs whose validator sets are kept. */
     EPOCH_BOUNDS('b'),
     /** The account of a consensus key, by the hash of the key. */
     CONSENSUS_KEY('c'),
-    /** Decisions, by the hash of their topic. */
-    DECISION('d'),
     /** The end of an epoch and a reference to its validators, by number. */
     EPOCH('e'),
-    /** The listed electorate of a decision with its weights, by the hash of the topic. */
-    ELECTORATE('f'),
     /** Grants of stake, by id. */
     GRANT('g'),
     /** Recently executed transactions, as Merkle roots of their ids. */
     EXECUTED('h'),
-    /** Instances, by id. */
-    INSTANCE('i'),
-    /** The bounds of the queue of pruned decisions. */
-    PRUNING_BOUNDS('j'),
-    /** The key-value store, by key. */
-    VALUE('k'),
     /** Entries of the activation queue, by number. */
     ACTIVATION('l'),
-    /** Counts of the whole state. */
-    SUMMARY('m'),
     /** Validators' accounts, by account key. */
     VALIDATOR('n'),
-    /** Votes of secret ballots, by the hash of the topic and their number. */
-    SEALED_BALLOT('o'),
     /** The number of blocks that a validator proposed in the epoch, by its index. */
     PRODUCTION('p'),
     /** The bounds of the activation queue. */
     ACTIVATION_BOUNDS('q'),
-    /** Topics of pruned decisions, by their number in the queue. */
-    PRUNING('r'),
     /** Members of validator sets, by the first epoch of the set. */
     MEMBERS('s'),
     /** Sums of all stake. */
     STAKE_TOTALS('t'),
     /** Penalties, by number. */
     SLASH('u'),
-    /** Votes of open ballots, by the hash of the topic and their number. */
-    VOTE('v'),
     /** Ids of the transactions executed in a little more than the last hour, one entry per block. */
     WINDOW('w'),
     /** The bounds of that window. */
@@ -122,12 +92,9 @@ public enum Space {
         return key.first() == prefix;
     }
 
-    /**
-     * Whether access to an entry counts as work. The inner entries of a data structure do not: which of them a step
-     * touches depends on the structure's layout, which no root commits to. The step has a fixed price instead.
-     */
+    /** Whether access to an entry counts as work. Pages of the tree do not: each changed leaf has a fixed price instead. */
     public static boolean isMetered(StateKey key) {
-        return !TREE_PAGE.isOf(key) && !DEADLINE.isOf(key) && !DEADLINE_PLACE.isOf(key);
+        return !TREE_PAGE.isOf(key);
     }
 
     /** Whether an entry is a leaf of the Merkle tree. All other entries can be recomputed from the leaves. */

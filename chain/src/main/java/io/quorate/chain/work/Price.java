@@ -15,8 +15,6 @@ public enum Price {
     WRITE(1_000),
     /** Updating the Merkle tree: once for each proven entry that a transaction changes. */
     LEAF(12_000),
-    /** Adding to or removing from an ordered index, however many entries that moves. */
-    INDEX_UPDATE(40_000),
     EVENT(3_000),
     /** A byte of an operation, or of a key or value that is read. */
     BYTE_READ(4),

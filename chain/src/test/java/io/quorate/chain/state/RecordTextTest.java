@@ -1,5 +1,6 @@
 package io.quorate.chain.state;
 
+import io.quorate.chain.module.Encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,7 @@ class RecordTextTest {
     @ParameterizedTest(name = "{index}")
     @ValueSource(strings = {"\uD83D", "\uDE80", "a\uD83Db", "\uDE80\uD83D"})
     void unpairedSurrogatesAreRefused(String text) {
-        assertThatThrownBy(() -> RecordWriter.utf8(text))
+        assertThatThrownBy(() -> Encoding.utf8(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("half a surrogate pair");
     }

@@ -1,5 +1,6 @@
 package io.quorate.chain.state;
 
+import io.quorate.chain.module.Encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -128,10 +129,10 @@ class StateProofTest {
     }
 
     private static StateKey key(String name) {
-        return Space.VALUE.key(RecordWriter.utf8(name));
+        return Space.TABLE.key(Encoding.utf8(name));
     }
 
     private static byte[] value(int i) {
-        return RecordWriter.utf8("value " + i);
+        return Encoding.utf8("value " + i);
     }
 }

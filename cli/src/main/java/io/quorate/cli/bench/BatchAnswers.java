@@ -1,10 +1,10 @@
 package io.quorate.cli.bench;
 
+import io.quorate.chain.Chain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.ErrorCode;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,8 +65,8 @@ final class BatchAnswers {
         if (receipt.isMissingNode() && result.path("id").isTextual()) {
             return new TransactionOutcome.Failed(
                     switch (result.path("status").asText()) {
-                        case "EXECUTED" -> Ledger.ALREADY_KNOWN;
-                        case "EXPIRED", "UNKNOWN" -> Ledger.EXPIRED;
+                        case "EXECUTED" -> Chain.ALREADY_KNOWN;
+                        case "EXPIRED", "UNKNOWN" -> Chain.EXPIRED;
                         default -> ErrorCode.NOT_FINAL_IN_TIME.name();
                     });
         }

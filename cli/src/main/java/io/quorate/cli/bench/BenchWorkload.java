@@ -1,9 +1,9 @@
 package io.quorate.cli.bench;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
@@ -73,7 +73,7 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
             byte[] value = new byte[shape.valueBytes()];
             random.nextBytes(value);
             String key = prefixes.get(sender) + (firstKey + i) % shape.keys();
-            operations.add(new Operation.PutValue(key, Bytes.of(value), Optional.empty()).encode());
+            operations.add(new KvOperation.PutValue(key, Bytes.of(value), Optional.empty()).encode());
         }
         Signer signer = senders.get(sender);
         Transaction.Draft draft = new Transaction.Draft(

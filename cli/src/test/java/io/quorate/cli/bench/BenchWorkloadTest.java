@@ -1,13 +1,13 @@
 package io.quorate.cli.bench;
 
+import io.quorate.ledger.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.bench.BenchWorkload.Shape;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Operation.PutValue;
+import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
@@ -59,7 +59,7 @@ class BenchWorkloadTest {
             String own = "bench/" + transaction.sender().toHex().substring(0, 16) + "/";
             assertThat(transaction.operations()).hasSize(10);
             for (byte[] bytes : transaction.operations()) {
-                PutValue put = (PutValue) Operation.decode(bytes);
+                PutValue put = (PutValue) Ledger.operation(bytes);
                 assertThat(put.key()).startsWith(own);
                 assertThat(put.value().length()).isEqualTo(8);
                 keys.add(put.key());

@@ -1,7 +1,6 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.ledger.proto.QuorumProto;
 import java.util.Optional;
 
 /**
@@ -39,28 +38,23 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
             return weight > other.weight || (weight == other.weight && reached < other.reached);
         }
 
-        byte[] toBytes() {
-            return new RecordWriter(12).number(weight).integer(reached).toBytes();
-        }
+QuorumProto.Tally toProto() {
+return QuorumProto.Tally.newBuilder().setWeight(weight).setReached(reached).build();
+}
 
-        static Tally fromBytes(byte[] bytes) {
-            RecordReader in = new RecordReader(bytes);
-            return new Tally(in.number(), in.integer());
-        }
+static Tally of(QuorumProto.Tally stored) {
+return new Tally(stored.getWeight(), stored.getReached());
+}
     }
 
-    /** Adds a commitment. It counts once it is revealed. */
+    /** Adds a ballot. It counts once it is cast or revealed. */
     Count committing() {
         return new Count(ballots + 1, votes, weight, leading);
     }
 
-    /** Adds a vote of an open ballot, which counts at once. */
-    Count casting(String value, Tally tally, long more) {
-        return committing().revealing(value, tally, more);
-    }
 
     /**
-     * Counts the vote of a commitment.
+     * Counts the vote of a ballot.
      *
      * @param tally the tally of the vote's value, including this vote
      * @param more the weight of the vote
@@ -82,26 +76,19 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
     }
 
     /** Whether the leading value reached its weight with the ballot of this number. */
-    boolean isLedBy(int number) {
+    public boolean isLedBy(int number) {
         return leading.filter(ahead -> ahead.tally().reached() == number).isPresent();
     }
 
-    void writeTo(RecordWriter out) {
-        out.integer(ballots)
-                .integer(votes)
-                .number(weight)
-                .optional(
-                        leading,
-                        ahead -> out.text(ahead.value())
-                                .number(ahead.tally().weight())
-                                .integer(ahead.tally().reached()));
+
+
+    QuorumProto.Decision.Count toProto() {
+        QuorumProto.Decision.Count.Builder out = QuorumProto.Decision.Count.newBuilder().setBallots(ballots).setVotes(votes).setWeight(weight);
+        leading.ifPresent(ahead -> out.setLeadingValue(ahead.value()).setLeading(ahead.tally().toProto()));
+        return out.build();
     }
 
-    static Count readFrom(RecordReader in) {
-        return new Count(
-                in.integer(),
-                in.integer(),
-                in.number(),
-                in.optional(() -> new Leading(in.text(), new Tally(in.number(), in.integer()))));
+    static Count of(QuorumProto.Decision.Count stored) {
+        return new Count(stored.getBallots(), stored.getVotes(), stored.getWeight(), stored.hasLeadingValue() ? Optional.of(new Leading(stored.getLeadingValue(), Tally.of(stored.getLeading()))) : Optional.empty());
     }
 }

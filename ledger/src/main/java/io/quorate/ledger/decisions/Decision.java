@@ -1,7 +1,10 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import com.google.protobuf.ByteString;
+import io.quorate.ledger.ballots.Origins;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import java.util.Comparator;
@@ -14,45 +17,34 @@ import java.util.stream.Stream;
  *
  * @param closing how a block closed the decision, if one has
  * @param pruned whether the votes were dropped
+ * @param lastVoter the instance of the latest ballot; the empty string if there is none
  */
 public record Decision(
-        String topic, Rules rules, Opening opening, Count count, Optional<Closing> closing, boolean pruned) {
-    private static final int FORMAT = 2;
+        String topic, Rules rules, Opening opening, Count count, Optional<Closing> closing, boolean pruned, String lastVoter) {
 
-    /** The status of a decision. The codes are stored and never change. */
+    /** The status of a decision. */
     public enum Status {
         /** Votes are accepted. */
-        OPEN(0),
+        OPEN,
         /** Commitments are accepted. */
-        COMMITTING(1),
+        COMMITTING,
         /** Reveals are accepted. */
-        REVEALING(2),
+        REVEALING,
         /** The decision has a final result. */
-        DECIDED(3),
+        DECIDED,
         /** No value can reach a supermajority any more. */
-        NO_CONSENSUS(4),
+        NO_CONSENSUS,
         /** The deadline passed before there was a result. */
-        EXPIRED(5);
+        EXPIRED;
 
-        private final int code;
 
-        Status(int code) {
-            this.code = code;
-        }
 
-        public int code() {
-            return code;
-        }
 
         /** Whether votes, commitments and reveals are no longer accepted. */
         public boolean isClosed() {
-            return code >= DECIDED.code;
+            return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED;
         }
 
-        /** Reads the code of a status. */
-        public static Status readFrom(RecordReader in) {
-            return in.coded("decision's status", values(), Status::code);
-        }
     }
 
     /**
@@ -70,7 +62,7 @@ public record Decision(
     }
 
     static Decision opened(String topic, Rules rules, Opening opening) {
-        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false);
+        return new Decision(topic, rules, opening, Count.NONE, Optional.empty(), false, "");
     }
 
     public Status status(BlockTime now) {
@@ -148,7 +140,7 @@ public record Decision(
     private boolean canHaveResult() {
         long outstanding = Math.subtractExact(rules.electors().weight(), count.weight());
         return switch (rules.quorum()) {
-            // Of groups the record does not tell: see Decisions.settled.
+            // Of groups the record does not tell: see DecisionWriter.settled.
             case MAJORITY, GROUPS -> true;
             case SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
         };
@@ -159,11 +151,15 @@ public record Decision(
     }
 
     Decision with(Count newCount) {
-        return new Decision(topic, rules, opening, newCount, closing, pruned);
+        return new Decision(topic, rules, opening, newCount, closing, pruned, lastVoter);
+    }
+
+    Decision withBallotOf(String instance) {
+        return new Decision(topic, rules, opening, count.committing(), closing, pruned, instance);
     }
 
     Decision closed(Closing how) {
-        return new Decision(topic, rules, opening, count, Optional.of(how), pruned);
+        return new Decision(topic, rules, opening, count, Optional.of(how), pruned, lastVoter);
     }
 
     /**
@@ -172,34 +168,31 @@ public record Decision(
      */
     Decision withoutVotes() {
         boolean decided = closing.filter(how -> how.status() == Status.DECIDED).isPresent();
-        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true);
+        return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "");
     }
+
+
 
     /** The stored form. The state root commits to it. */
-    public byte[] toBytes() {
-        RecordWriter out = new RecordWriter(256).octet(FORMAT).text(topic);
-        rules.writeTo(out);
-        opening.writeTo(out);
-        count.writeTo(out);
-        out.optional(
-                closing,
-                how -> out.octet(how.status().code())
-                        .number(how.height().number())
-                        .number(how.time().millis()));
-        return out.flag(pruned).toBytes();
+    public QuorumProto.Decision toProto() {
+        QuorumProto.Decision.Builder out = QuorumProto.Decision.newBuilder().setTopic(topic).setNumber(opening.number()).setRules(rules.toProto()).setOpener(ByteString.copyFrom(opening.opener().toBytes())).setOpened(Origins.of(opening.height(), opening.transaction())).setOpenedTime(opening.time().millis()).setCount(count.toProto()).setPruned(pruned).setLastVoter(lastVoter);
+        closing.ifPresent(how -> out.getClosingBuilder().setStatus(QuorumProto.Status.valueOf(how.status().name())).setHeight(how.height().number()).setTime(how.time().millis()));
+        return out.build();
     }
 
+    /**
+     * Decodes the entry in a receipt.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
     public static Decision fromBytes(byte[] bytes) {
-        return RecordReader.read(
-                bytes,
-                FORMAT,
-                in -> new Decision(
-                        in.text(),
-                        Rules.readFrom(in),
-                        Opening.readFrom(in),
-                        Count.readFrom(in),
-                        in.optional(() ->
-                                new Closing(Status.readFrom(in), new Height(in.number()), new BlockTime(in.number()))),
-                        in.flag()));
+        return of(QuorumTables.DECISIONS.decode(bytes));
+    }
+
+    static Decision of(QuorumProto.Decision stored) {
+        Opening opening = new Opening(stored.getNumber(), PublicKey.of(stored.getOpener().toByteArray()), Origins.height(stored.getOpened()), new BlockTime(stored.getOpenedTime()), Origins.transaction(stored.getOpened()));
+        QuorumProto.Decision.Closing how = stored.getClosing();
+        Optional<Closing> closing = stored.hasClosing() ? Optional.of(new Closing(Status.valueOf(how.getStatus().name()), new Height(how.getHeight()), new BlockTime(how.getTime()))) : Optional.empty();
+        return new Decision(stored.getTopic(), Rules.of(stored.getRules()), opening, Count.of(stored.getCount()), closing, stored.getPruned(), stored.getLastVoter());
     }
 }

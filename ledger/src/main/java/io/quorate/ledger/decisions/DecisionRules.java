@@ -1,7 +1,7 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.ballots.BallotRule;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,78 +39,42 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
                 new Electorate.Open(total), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline());
     }
 
-    /**
-     * Appends the encoded rules:
-     *
-     * <pre>
-     *   1 total 4, or 2 count 4 and the sorted ids | quorum 1 | weighting 1 | 1 deadline?, or 2 commits 8, reveals 8
-     * </pre>
-     *
-     * Groups begin with {@code 3 required 4, perGroup 4, count 4}, and each has a count and its sorted ids.
-     */
-    public void writeTo(RecordWriter out) {
-        if (electorate instanceof Electorate.Listed listed) {
-            out.octet(2).integer(listed.size());
-            listed.instances().forEach(out::text);
-        } else if (electorate instanceof Electorate.Grouped grouped) {
-            out.octet(3).integer(grouped.required()).integer(grouped.perGroup());
-            out.integer(grouped.groups().size());
-            for (List<String> group : grouped.groups()) {
-                out.integer(group.size());
-                group.forEach(out::text);
-            }
+
+
+
+
+
+    /** The call that opens a decision with these rules. */
+    public QuorumProto.Open toProto(String topic) {
+        return encode(electorate).setDecision(topic).setQuorum(quorum.toProto()).setWeighting(weighting.toProto()).setBallot(ballot.toProto()).build();
+    }
+
+    static QuorumProto.Open.Builder encode(Electorate electorate) {
+        QuorumProto.Open.Builder out = QuorumProto.Open.newBuilder();
+        if (electorate instanceof Electorate.Grouped grouped) {
+            out.getGroupedBuilder().setRequired(grouped.required()).setPerGroup(grouped.perGroup());
+            grouped.groups().forEach(group -> out.getGroupedBuilder().addGroupsBuilder().addAllIds(group));
+        } else if (electorate instanceof Electorate.Listed) {
+            out.getListedBuilder().addAllIds(electorate.instances());
         } else {
-            out.octet(1).integer(electorate.size());
+            out.setTotalInstances(electorate.size());
         }
-        out.octet(quorum.code()).octet(weighting.code());
-        ballot.writeTo(out);
+        return out;
     }
 
     /**
-     * Reads what {@link #writeTo} wrote.
+     * The rules in a call.
      *
-     * @throws IllegalArgumentException if the bytes are malformed or not the canonical encoding
+     * @throws IllegalArgumentException if it is malformed
      */
-    public static DecisionRules readFrom(RecordReader in) {
-        return new DecisionRules(
-                electorate(in), QuorumKind.readFrom(in), Weighting.readFrom(in), BallotRule.readFrom(in));
-    }
-
-    private static Electorate electorate(RecordReader in) {
-        int tag = in.octet();
-        return switch (tag) {
-            case 1 -> new Electorate.Open(in.integer());
-            case 2 -> listed(in);
-            case 3 -> grouped(in);
-            default -> throw new IllegalArgumentException("an electorate is tagged 1 to 3, not " + tag);
+    public static DecisionRules of(QuorumProto.Open open) {
+        QuorumProto.Open.Groups grouped = open.getGrouped();
+        Electorate electorate = switch (open.getElectorateCase()) {
+            case TOTAL_INSTANCES -> new Electorate.Open(open.getTotalInstances());
+            case LISTED -> new Electorate.Listed(open.getListed().getIdsList());
+            case GROUPED -> new Electorate.Grouped(grouped.getGroupsList().stream().<List<String>>map(QuorumProto.Open.Instances::getIdsList).toList(), grouped.getRequired(), grouped.getPerGroup());
+            case ELECTORATE_NOT_SET -> throw new IllegalArgumentException("a decision needs an electorate");
         };
-    }
-
-    private static Electorate grouped(RecordReader in) {
-        int required = in.integer();
-        int perGroup = in.integer();
-        List<List<String>> groups = in.list(() -> in.list(in::text));
-        Electorate.Grouped grouped = new Electorate.Grouped(groups, required, perGroup);
-        if (!grouped.groups().equals(groups)) {
-            throw new IllegalArgumentException("groups list their instances, and are listed, in the order of ids");
-        }
-        return grouped;
-    }
-
-    private static Electorate listed(RecordReader in) {
-        int count = in.integer();
-        if (!Electorate.isSize(count)) {
-            throw new IllegalArgumentException(
-                    "an electorate lists from 1 to " + Electorate.MAX_SIZE + ", not " + count);
-        }
-        List<String> instances = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            instances.add(in.text());
-        }
-        Electorate.Listed listed = new Electorate.Listed(instances);
-        if (!listed.instances().equals(instances)) {
-            throw new IllegalArgumentException("an electorate lists its instances in the order of their ids");
-        }
-        return listed;
+        return new DecisionRules(electorate, QuorumKind.of(open.getQuorum()), Weighting.of(open.getWeighting()), BallotRule.of(open.getBallot()));
     }
 }

@@ -50,8 +50,8 @@ public sealed interface Electorate {
      */
     record Listed(List<String> instances) implements Electorate {
         public Listed {
-            instances = instances.stream().sorted().toList();
             requireSize(instances.size(), "an electorate lists");
+            instances = instances.stream().sorted().toList();
             requireDifferent(instances);
         }
 

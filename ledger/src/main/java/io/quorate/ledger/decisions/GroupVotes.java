@@ -1,14 +1,15 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import java.util.ArrayList;
+import com.google.protobuf.ByteString;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.crypto.hash.Hash;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The votes of each group, which tell whether a value can still win (ledger.md, Groups). Derived from the votes.
+ * The votes of each group, which tell whether a value can still win (ledger.md, Groups).
  *
  * @param groups in the order of the decision's rules
  */
@@ -71,24 +72,26 @@ record GroupVotes(List<Group> groups) {
         return byAnyValue + most >= rule.required();
     }
 
-    byte[] toBytes() {
-        RecordWriter out = new RecordWriter().integer(groups.size());
+
+
+    QuorumProto.GroupVotes toProto() {
+        QuorumProto.GroupVotes.Builder out = QuorumProto.GroupVotes.newBuilder();
         for (Group group : groups) {
-            out.integer(group.left).integer(group.votes.size());
-            group.votes.forEach((value, votes) -> out.hash(value).integer(votes));
+            QuorumProto.GroupVotes.Group.Builder each = out.addGroupsBuilder().setOutstanding(group.left);
+            group.votes.forEach((value, votes) -> each.addValueHashes(ByteString.copyFrom(value.toBytes())).addVotes(votes));
         }
-        return out.toBytes();
+        return out.build();
     }
 
-    static GroupVotes fromBytes(byte[] bytes) {
-        RecordReader in = new RecordReader(bytes);
-        return new GroupVotes(in.list(() -> {
-            int left = in.integer();
+    static GroupVotes of(QuorumProto.GroupVotes stored) {
+        List<Group> groups = new ArrayList<>();
+        for (QuorumProto.GroupVotes.Group group : stored.getGroupsList()) {
             SortedMap<Hash, Integer> votes = new TreeMap<>();
-            for (int values = in.integer(); values > 0; values--) {
-                votes.put(in.hash(), in.integer());
+            for (int at = 0; at < group.getVotesCount(); at++) {
+                votes.put(Hash.of(group.getValueHashes(at).toByteArray()), group.getVotes(at));
             }
-            return new Group(left, votes);
-        }));
+            groups.add(new Group(group.getOutstanding(), votes));
+        }
+        return new GroupVotes(groups);
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -16,21 +14,4 @@ import io.quorate.protocol.types.TransactionId;
  * @param time the time of that block
  * @param transaction the transaction that opened it
  */
-public record Opening(long number, PublicKey opener, Height height, BlockTime time, TransactionId transaction) {
-    void writeTo(RecordWriter out) {
-        out.number(number)
-                .key(opener)
-                .number(height.number())
-                .number(time.millis())
-                .hash(transaction.hash());
-    }
-
-    static Opening readFrom(RecordReader in) {
-        return new Opening(
-                in.number(),
-                in.key(),
-                new Height(in.number()),
-                new BlockTime(in.number()),
-                new TransactionId(in.hash()));
-    }
-}
+public record Opening(long number, PublicKey opener, Height height, BlockTime time, TransactionId transaction) {}

@@ -1,27 +1,24 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
+import io.quorate.ledger.proto.QuorumProto;
 
-/** The condition for a result. The codes are stored and never change. */
+/** The condition for a result. */
 public enum QuorumKind {
     /** More than half of the instances have voted: the value with the most weight wins. */
-    MAJORITY(1),
+    MAJORITY,
     /** One value has two thirds of the electorate's weight: it wins. */
-    SUPERMAJORITY(2),
+    SUPERMAJORITY,
     /** Enough groups of instances have each enough votes for one value: it wins. */
-    GROUPS(3);
+    GROUPS;
 
-    private final int code;
-
-    QuorumKind(int code) {
-        this.code = code;
+    QuorumProto.QuorumKind toProto() {
+        return QuorumProto.QuorumKind.valueOf(name());
     }
 
-    public int code() {
-        return code;
-    }
-
-    static QuorumKind readFrom(RecordReader in) {
-        return in.coded("quorum", values(), QuorumKind::code);
+    static QuorumKind of(QuorumProto.QuorumKind encoded) {
+        if (encoded == QuorumProto.QuorumKind.UNRECOGNIZED) {
+            throw new IllegalArgumentException("unknown quorum");
+        }
+        return valueOf(encoded.name());
     }
 }

@@ -1,7 +1,9 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
-import io.quorate.chain.state.RecordWriter;
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import java.util.List;
@@ -21,9 +23,6 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     /** Maximum total weight of an electorate: 2^62, so that no sum of weights overflows. */
     public static final long MAX_WEIGHT = 1L << 62;
 
-    private static final int OPEN = 1;
-    private static final int LISTED = 2;
-    private static final int GROUPED = 3;
 
     public Rules {
         if (electors.groups().isPresent() != (quorum == QuorumKind.GROUPS)) {
@@ -36,8 +35,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
      *
      * @param size number of instances
      * @param weight their total weight, 1 to {@link #MAX_WEIGHT}
-     * @param list SHA-256 of the sorted ids, each prefixed with its 4-byte length, and each group with its size; empty
-     *     for an open electorate
+     * @param list the hash of the listed ids, as quorum.proto defines it; empty for an open electorate
      * @param groups the rule for groups, if there are any
      */
     public record Electors(int size, long weight, Optional<Hash> list, Optional<Groups> groups) {
@@ -129,43 +127,24 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
                 && ballot.equals(asked.ballot());
     }
 
-    void writeTo(RecordWriter out) {
-        int listed = electors.groups().isPresent() ? GROUPED : LISTED;
-        out.octet(isListed() ? listed : OPEN).integer(electors.size());
-        electors.list().ifPresent(list -> out.number(electors.weight()).hash(list));
-        electors.groups()
-                .ifPresent(groups ->
-                        out.integer(groups.count()).integer(groups.required()).integer(groups.perGroup()));
-        out.octet(quorum.code()).octet(weighting.code());
-        ballot.writeTo(out);
+
+
+
+    QuorumProto.Decision.Rules toProto() {
+        QuorumProto.Decision.Rules.Builder out = QuorumProto.Decision.Rules.newBuilder().setTotalInstances(electors.size()).setTotalWeight(electors.weight()).setQuorum(quorum.toProto()).setWeighting(weighting.toProto()).setBallot(ballot.toProto());
+        electors.list().ifPresent(hash -> out.setElectorateHash(ByteString.copyFrom(hash.toBytes())));
+        electors.groups().ifPresent(groups -> out.setGroups(groups.count()).setRequiredGroups(groups.required()).setPerGroup(groups.perGroup()));
+        return out.build();
     }
 
-    static Rules readFrom(RecordReader in) {
-        int tag = in.octet();
-        Electors electors = switch (tag) {
-            case OPEN -> Electors.first(in.integer());
-            case LISTED -> new Electors(in.integer(), in.number(), Optional.of(in.hash()));
-            case GROUPED ->
-                new Electors(
-                        in.integer(),
-                        in.number(),
-                        Optional.of(in.hash()),
-                        Optional.of(new Groups(in.integer(), in.integer(), in.integer())));
-            default -> throw new IllegalArgumentException("an electorate is tagged 1 to 3, not " + tag);
-        };
-        return new Rules(electors, QuorumKind.readFrom(in), Weighting.readFrom(in), BallotRule.readFrom(in));
+    static Rules of(QuorumProto.Decision.Rules stored) {
+        Electors electors = new Electors(stored.getTotalInstances(), stored.getTotalWeight(),
+                stored.hasElectorateHash() ? Optional.of(Hash.of(stored.getElectorateHash().toByteArray())) : Optional.empty(),
+                stored.getGroups() > 0 ? Optional.of(new Groups(stored.getGroups(), stored.getRequiredGroups(), stored.getPerGroup())) : Optional.empty());
+        return new Rules(electors, QuorumKind.of(stored.getQuorum()), Weighting.of(stored.getWeighting()), BallotRule.of(stored.getBallot()));
     }
 
     private static Hash hashOf(Electorate electorate) {
-        RecordWriter out = new RecordWriter(64 * electorate.size());
-        if (electorate instanceof Electorate.Grouped grouped) {
-            for (List<String> group : grouped.groups()) {
-                out.integer(group.size());
-                group.forEach(out::text);
-            }
-        } else {
-            electorate.instances().forEach(out::text);
-        }
-        return Sha256.hash(out.toBytes());
+        return Sha256.hash(Encoding.encode(DecisionRules.encode(electorate).build()));
     }
 }

@@ -1,27 +1,24 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.chain.state.RecordReader;
+import io.quorate.ledger.proto.QuorumProto;
 
-/** How votes are weighted. Weights are read when the decision opens. The codes are stored and never change. */
+/** How votes are weighted. Weights are read when the decision opens. */
 public enum Weighting {
     /** Each vote weighs 1. */
-    EQUAL(1),
+    EQUAL,
     /** The instance's weight: the stake of its key's account, or what genesis grants the key, or 1. */
-    STAKE(2),
+    STAKE,
     /** The effective weight of the validator whose account registered the instance; 0 if there is none. */
-    EFFECTIVE(3);
+    EFFECTIVE;
 
-    private final int code;
-
-    Weighting(int code) {
-        this.code = code;
+    QuorumProto.Weighting toProto() {
+        return QuorumProto.Weighting.valueOf(name());
     }
 
-    public int code() {
-        return code;
-    }
-
-    static Weighting readFrom(RecordReader in) {
-        return in.coded("weighting", values(), Weighting::code);
+    static Weighting of(QuorumProto.Weighting encoded) {
+        if (encoded == QuorumProto.Weighting.UNRECOGNIZED) {
+            throw new IllegalArgumentException("unknown weighting");
+        }
+        return valueOf(encoded.name());
     }
 }

@@ -1,3 +1,3 @@
-/** Entries of the key-value store: the value, its owner and the block of the last write. Depends on {@code state}. */
+/** The module "kv": a key-value store in which the first writer of a key owns it. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.ledger.values;

@@ -1,5 +1,6 @@
 package io.quorate.ledger.decisions;
 
+import io.quorate.ledger.ballots.BallotRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.ledger.decisions.Count.Tally;
@@ -36,7 +37,7 @@ class CountTest {
                         cast.value(),
                         new Tally(cast.weight(), cast.number()),
                         (before, one) -> before.plus(cast.weight(), cast.number()));
-                count = count.casting(cast.value(), tally, cast.weight());
+                count = count.committing().revealing(cast.value(), tally, cast.weight());
                 List<Cast> soFar = new ArrayList<>(order.subList(0, count.votes()));
                 soFar.sort((a, b) -> Integer.compare(a.number(), b.number()));
                 assertThat(count.leading().map(Count.Leading::value))

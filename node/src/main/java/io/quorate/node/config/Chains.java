@@ -1,5 +1,7 @@
 package io.quorate.node.config;
 
+import io.quorate.api.module.LoadedChain;
+import io.quorate.api.module.ModuleJar;
 import io.quorate.api.text.Nearest;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -34,6 +36,25 @@ public final class Chains {
                     + " (or give the path of a genesis file)");
         }
         return GenesisFile.read(Path.of(nameOrFile));
+    }
+
+    /**
+     * Loads the modules of a chain.
+     *
+     * @param jars the files that {@code --module} names
+     * @throws OperatorException if one is missing or cannot be loaded
+     */
+    public static LoadedChain load(Genesis genesis, List<Path> jars) {
+        return OperatorException.check("", () -> LoadedChain.of(genesis, jars.stream().map(Chains::jar).toList()));
+    }
+
+    /**
+     * Reads the jar of a module.
+     *
+     * @throws OperatorException if it cannot be read
+     */
+    public static ModuleJar jar(Path file) {
+        return FileErrors.explain("cannot read module " + file, () -> ModuleJar.read(file));
     }
 
     /** Whether a text can only be the path of a genesis file. */

@@ -49,7 +49,7 @@ public final class GenesisFile {
         return OperatorException.usage(String.valueOf(e.getMessage()));
     }
 
-    /** Writes a genesis file. Ignores {@code genesis.chain()}, because the chain id is the hash of the file. */
+    /** Writes a genesis file. Ignores {@code genesis.chain()}, because the chain id is the hash of the content. */
     public static byte[] write(Genesis genesis) {
         return GenesisFormat.write(genesis);
     }

@@ -26,9 +26,9 @@ import java.util.function.Supplier;
  * taken.
  *
  * @param genesis the chain
+ * @param modules the jars of its modules
  */
-public record NodeConfig(
-        Genesis genesis,
+public record NodeConfig(Genesis genesis, List<Path> modules,
         Identity identity,
         Storage storage,
         Network network,
@@ -219,7 +219,7 @@ public record NodeConfig(
         if (!problems.isEmpty()) {
             throw OperatorException.usage(problems);
         }
-        return new NodeConfig(genesis, identity, storage, network, voting, rpc, metrics, log);
+        return new NodeConfig(genesis, settings.get(Setting.MODULE).stream().map(Path::of).toList(), identity, storage, network, voting, rpc, metrics, log);
     }
 
     private static Identity identity(

@@ -61,22 +61,21 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
                 problems.add(file + ": " + key + " is a section, not a value");
             } else if (value.isArray()) {
                 StringJoiner items = new StringJoiner(",");
-                value.forEach(item -> items.add(item.asText()));
+                value.forEach(item -> items.add(resolve(file, key, item.asText())));
                 entries.put(key, new Entry(items.toString(), file + ": " + key));
             } else {
-                String text = isPath(key, value.asText())
-                        ? file.resolveSibling(value.asText()).toString()
-                        : value.asText();
+                String text = resolve(file, key, value.asText());
                 entries.put(key, new Entry(text, file + ": " + key));
             }
         });
         return new SettingsLayer(entries, problems);
     }
 
-    private static boolean isPath(String key, String text) {
+    /** Paths are relative to the file. */
+    private static String resolve(Path file, String key, String text) {
         boolean isPath = Setting.byName(key).filter(Setting::isPath).isPresent()
-                || (key.equals(Setting.CHAIN.name()) && Chains.isFile(text));
-        return isPath && !text.isBlank() && text.indexOf('\0') < 0;
+                || key.equals(Setting.MODULE.name()) || (key.equals(Setting.CHAIN.name()) && Chains.isFile(text));
+        return isPath && !text.isBlank() && text.indexOf('\0') < 0 ? file.resolveSibling(text).toString() : text;
     }
 
     private static JsonNode tomlTree(Path file) {

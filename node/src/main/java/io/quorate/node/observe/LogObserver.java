@@ -1,6 +1,7 @@
 package io.quorate.node.observe;
 
-import io.quorate.ledger.Ledger;
+import io.quorate.chain.staking.EpochEnd;
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;
@@ -196,11 +197,11 @@ public final class LogObserver implements Observer {
             transactions = 0;
         }
         for (Application.Event event : events) {
-            if (event.name().equals(Ledger.VALIDATOR_SLASHED)) {
+            if (event.name().equals(EvidenceRules.VALIDATOR_SLASHED)) {
                 slashed(block, event.fields());
-            } else if (event.name().equals(Ledger.VALIDATOR_KEPT)) {
+            } else if (event.name().equals(EpochEnd.VALIDATOR_KEPT)) {
                 kept(block, event.fields());
-            } else if (event.name().equals(Ledger.EPOCH_ENDED)) {
+            } else if (event.name().equals(EpochEnd.EPOCH_ENDED)) {
                 epochEnded(block, event.fields());
             } else {
                 LOG.debug("{} {}", event.name(), event.fields());

@@ -1,7 +1,7 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.memory.BoundedMap;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Refusal;
@@ -227,7 +227,7 @@ public final class MetricsObserver implements Observer {
         }
         lastFinality = now;
         events.stream()
-                .filter(event -> event.name().equals(Ledger.VALIDATOR_SLASHED))
+                .filter(event -> event.name().equals(EvidenceRules.VALIDATOR_SLASHED))
                 .forEach(event -> countPenalty(event.fields()));
         Long proposed = proposals.remove(block.id());
         if (proposed != null) {

@@ -16,7 +16,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorate.chain.staking.Slash;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.protocol.types.PeerFault;
 import java.nio.file.Path;
 import java.time.Duration;

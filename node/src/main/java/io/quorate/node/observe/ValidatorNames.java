@@ -2,7 +2,7 @@ package io.quorate.node.observe;
 
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
@@ -73,11 +73,11 @@ public final class ValidatorNames implements MetricsObserver.Names {
 
     /** The name of the key's account. Names are free, so only the oldest account with a name has it to itself. */
     private Optional<String> accountName(PublicKey key) {
-        LedgerQueries queries = new LedgerQueries(state.get());
+        ChainQueries queries = new ChainQueries(state.get());
         return queries.validatorOf(key)
                 .filter(account -> !account.name().isEmpty())
                 .map(account -> {
-                    boolean first = queries.validators(0, LedgerQueries.MAX_PAGE).stream()
+                    boolean first = queries.validators(0, ChainQueries.MAX_PAGE).stream()
                             .filter(other -> other.name().equals(account.name()))
                             .map(ValidatorAccount::account)
                             .findFirst()

@@ -1,5 +1,8 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.json.Parameter;
+import io.quorate.api.text.QuotedName;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -23,7 +26,7 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
      */
     static Arguments of(RpcMethod method, JsonNode params, Caller caller, CallBatch callBatch) throws RpcException {
         List<Parameter> declared = method.parameters();
-        ObjectNode values = RpcJson.object();
+        ObjectNode values = Json.object();
         if (params.isArray()) {
             if (params.size() > declared.size()) {
                 throw RpcError.of(

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class Discovery {
                 "rpc.discover",
                 "This document: every method with its parameters, result and errors, as OpenRPC describes them.",
                 List.of(),
-                RpcJson.object().put("$ref", META_SCHEMA),
+                Json.object().put("$ref", META_SCHEMA),
                 List.of(),
                 false,
                 arguments -> CompletableFuture.completedFuture(new RpcAnswer.Result<>(document(all, version))));
@@ -35,7 +36,7 @@ public final class Discovery {
     }
 
     private static ObjectNode document(List<RpcMethod> methods, String version) {
-        ObjectNode document = RpcJson.object().put("openrpc", OPENRPC);
+        ObjectNode document = Json.object().put("openrpc", OPENRPC);
         document.putObject("info")
                 .put("title", "Quorate")
                 .put("version", version)

@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.text.QuotedName;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -309,7 +311,7 @@ public final class JsonRpc {
 
     private static ObjectNode response(JsonNode id, RpcAnswer<JsonNode> answer) {
         if (answer instanceof RpcAnswer.Result<JsonNode> result) {
-            ObjectNode response = RpcJson.object().put("jsonrpc", "2.0");
+            ObjectNode response = Json.object().put("jsonrpc", "2.0");
             response.set("result", result.value());
             response.set("id", id);
             return response;
@@ -318,7 +320,7 @@ public final class JsonRpc {
     }
 
     private static ObjectNode failure(JsonNode id, RpcError error) {
-        ObjectNode response = RpcJson.object().put("jsonrpc", "2.0");
+        ObjectNode response = Json.object().put("jsonrpc", "2.0");
         response.set("error", error.toJson());
         response.set("id", id);
         return response;

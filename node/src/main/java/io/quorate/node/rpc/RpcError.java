@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,14 +26,14 @@ public record RpcError(ErrorCode code, String message, Map<String, Object> data)
 
     /** The error object of JSON-RPC. */
     ObjectNode toJson() {
-        ObjectNode body = RpcJson.object().put("code", code.number()).put("message", message);
+        ObjectNode body = Json.object().put("code", code.number()).put("message", message);
         details().ifPresent(more -> body.set("data", more));
         return body;
     }
 
     /** The data as a JSON object, if there is any. */
     public Optional<ObjectNode> details() {
-        ObjectNode details = RpcJson.object();
+        ObjectNode details = Json.object();
         data.forEach((name, value) -> details.putPOJO(name, value));
         return Optional.of(details).filter(any -> !data.isEmpty());
     }

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Doc;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

@@ -1,5 +1,8 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.JsonForm;
+import io.quorate.api.json.JsonMember;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.UntrustedJson;
+import io.quorate.api.json.UntrustedJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -80,21 +80,7 @@ public final class RpcJson {
         }
     }
 
-    /** Converts a record whose components have the annotation {@link Doc}. */
-    public static ObjectNode of(Record result) {
-        return (ObjectNode) JsonForm.of(result.getClass()).writer().apply(result);
-    }
 
-    /** Converts an object in the form of a record to that record. */
-    public static <T extends Record> T parse(ObjectNode json, Class<T> type) {
-        return type.cast(JsonForm.of(type).reader().apply(json));
-    }
 
-    public static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
-    }
 
-    public static ArrayNode array() {
-        return JsonNodeFactory.instance.arrayNode();
-    }
 }

@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.json.Parameter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,7 +34,7 @@ public record RpcMethod(
 
     /** The OpenRPC method object. */
     ObjectNode toDescriptor() {
-        ObjectNode method = RpcJson.object().put("name", name).put("summary", description);
+        ObjectNode method = Json.object().put("name", name).put("summary", description);
         ArrayNode tags = method.putArray("tags");
         tags.addObject().put("name", name.substring(0, Math.max(0, name.indexOf('.'))));
         if (unsafe) {

@@ -9,7 +9,7 @@
  * </pre>
  *
  * <p>A method is one function with the annotation {@link io.quorate.node.rpc.RpcFunction}, and a record for its result. Argument
- * checks, JSON and documentation all come from their types and {@link io.quorate.node.rpc.Doc}s. A client's mistake is returned
+ * checks, JSON and documentation all come from their types and {@link io.quorate.api.json.Doc}s. A client's mistake is returned
  * as an {@link io.quorate.node.rpc.RpcError} and never logged. The methods are in {@code node.rpc.methods} and
  * {@code node.rpc.feed}, the server in {@code node.rpc.server}. May depend on {@code node.http}, on {@code node.transport}'s
  * address ranges, and on the modules below.

@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -105,6 +106,11 @@ public final class Node implements NodeService, AutoCloseable {
     /** The port on which the node accepts peers. */
     public int port() {
         return parts.network.port();
+    }
+
+    @Override
+    public Chain chain() {
+        return parts.chain;
     }
 
     @Override

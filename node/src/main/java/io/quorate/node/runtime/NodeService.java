@@ -1,5 +1,6 @@
 package io.quorate.node.runtime;
 
+import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
@@ -34,6 +35,9 @@ import java.util.function.BooleanSupplier;
 public interface NodeService {
     /** The chain's genesis. */
     Genesis genesis();
+
+    /** The chain with its modules, for their schemas and queries. */
+    Chain chain();
 
     /** The keys that this node votes with. A rotation adds one. */
     ValidatorKeyring votingKeys();

@@ -1,10 +1,12 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.chain.Chain;
+import io.quorate.api.module.LoadedChain;
+import io.quorate.node.observe.ModuleErrorLog;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
@@ -58,19 +60,21 @@ public final class StoppedNode implements NodeService, AutoCloseable {
 
     private final UnverifiedMemory unverified = new UnverifiedMemory(0);
     private final Genesis genesis;
+private final Chain chain;
     private final Resources resources;
     private final RocksBlockStore store;
     private final ReplicaSnapshot snapshot;
     private final FinalityWaiters finalityWaiters;
     private final ValidatorNames names;
 
-    private StoppedNode(Genesis genesis, Path basePath, Resources resources) {
-        this.genesis = genesis;
+    private StoppedNode(LoadedChain loaded, Path basePath, Resources resources) {
+        this.genesis = loaded.genesis();
+this.chain = loaded.create(Chains.votes(genesis), new ModuleErrorLog(System::nanoTime));
         this.resources = resources;
         BasePath base = resources.add(BasePath.openReadOnly(basePath));
         this.store = resources.add(
-                RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages()));
-        this.snapshot = replica(genesis, store).snapshot();
+                Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT));
+        this.snapshot = replica(genesis, chain, store).snapshot();
         this.finalityWaiters = new FinalityWaiters(store, Runnable::run);
         this.names =
                 new ValidatorNames(genesis, epoch -> store.epoch(epoch).map(BlockStore.EpochStart::set), store::state);
@@ -81,23 +85,23 @@ public final class StoppedNode implements NodeService, AutoCloseable {
      *
      * @throws OperatorException if a node uses it, or it does not hold this chain
      */
-    public static StoppedNode open(Genesis genesis, Path basePath) {
+    public static StoppedNode open(LoadedChain loaded, Path basePath) {
         if (!BasePath.isIn(basePath)) {
             throw OperatorException.failure(
                     basePath + " is no node's base path: name the --base-path of a stopped node");
         }
-        return Resources.open(resources -> new StoppedNode(genesis, basePath, resources));
+        return Resources.open(resources -> new StoppedNode(loaded, basePath, resources));
     }
 
     /** A full node's replica that never takes a step, for the state in which it would start. */
-    private static Replica replica(Genesis genesis, BlockStore store) {
+    private static Replica replica(Genesis genesis, Chain chain, BlockStore store) {
         SignatureScheme votes = Chains.votes(genesis);
         ReplicaPorts ports = new ReplicaPorts(
                 Network.NONE,
                 (timer, delay) -> {},
                 store,
                 new MemorySigningJournal(new MemoryDisk(), 1),
-                Ledger.of(genesis, votes, SignatureSchemes.ed25519()),
+                chain,
                 VotingKeys.of(),
                 Optional.empty(),
                 new Observer() {});
@@ -106,6 +110,11 @@ public final class StoppedNode implements NodeService, AutoCloseable {
                 ports,
                 new Verifier(
                         genesis.chain(), genesis.limits(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
+    }
+
+    @Override
+    public Chain chain() {
+        return chain;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.PeerNetwork;
@@ -46,7 +46,7 @@ final class StoreOpener implements AutoCloseable {
     }
 
     private Optional<RocksBlockStore> read() {
-        return RocksBlockStore.findReadOnly(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+        return Stores.findReadOnly(base, genesis, RocksLimits.DEFAULT);
     }
 
     void check() {
@@ -92,7 +92,7 @@ final class StoreOpener implements AutoCloseable {
         }
         Optional<RocksBlockStore> checked = stored;
         stored = Optional.empty();
-        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages(), checked);
+        return Stores.open(base, genesis, RocksLimits.DEFAULT, checked);
     }
 
     private boolean fetches(Height head) {

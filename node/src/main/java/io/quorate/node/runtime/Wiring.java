@@ -1,11 +1,13 @@
 package io.quorate.node.runtime;
 
+import io.quorate.api.module.LoadedChain;
+import io.quorate.node.observe.ModuleErrorLog;
+import io.quorate.chain.Chain;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -102,6 +104,7 @@ final class Wiring {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     final Genesis genesis;
+    final Chain chain;
     final NodeKeys keys;
     final RocksBlockStore store;
     final Published published = new Published();
@@ -147,6 +150,7 @@ final class Wiring {
      */
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
+        LoadedChain loaded = Chains.load(genesis, config.modules());
         this.unverified = new UnverifiedMemory(genesis.limits().bytes());
         BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
         StoreOpener opener = resources.add(new StoreOpener(config, base));
@@ -159,8 +163,7 @@ final class Wiring {
                         config.storage().history(),
                         config.storage().trusted(),
                         config.voting().haltHeight()),
-                scheme,
-                base,
+                scheme, loaded, base,
                 keys.validator()::holds);
         this.store = resources.add(opener.open(sync, () -> network(config, scheme)));
         FileSigningJournal journal =
@@ -176,6 +179,7 @@ final class Wiring {
         this.clockLog = new ClockLog(names, System::nanoTime);
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
+        this.chain = loaded.create(votes, new ModuleErrorLog(System::nanoTime));
         this.network = network(config, votes);
         this.signatureLoad = new SignatureLoad(network::validator, names::of, System::nanoTime);
         this.slots = new ValidatorSlots(published::sets, network::validators);
@@ -203,7 +207,7 @@ final class Wiring {
                 network::stranger,
                 network::validator,
                 transaction -> diskReserve.isReached()
-                        || Ledger.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
+                        || chain.isFutile(transaction, new BlockTime(System.currentTimeMillis()))
                         || BlockStore.ifReadable(() -> store.locate(transaction.id()))
                                 .isPresent(),
                 isValidator,
@@ -241,7 +245,7 @@ final class Wiring {
                 store.head().isPresent());
         this.keyCheck = new KeyCheck(
                 keys.validator(),
-                () -> new LedgerQueries(store.state())
+                () -> new ChainQueries(store.state())
                         .validator(keys.account().publicKey().address())
                         .flatMap(ValidatorAccount::keys));
         StartupLog.write(
@@ -277,7 +281,7 @@ final class Wiring {
                 timers,
                 store,
                 instruments.timed(journal, store.pendingWrite()),
-                Ledger.of(genesis, votes, SignatureSchemes.ed25519()),
+                chain,
                 keys.validator(),
                 Optional.of(keys.account().signer()),
                 observer);
@@ -399,7 +403,7 @@ final class Wiring {
     }
 
     private long inactiveValidators() {
-        LedgerQueries queries = new LedgerQueries(store.state());
+        ChainQueries queries = new ChainQueries(store.state());
         return published.snapshot().epoch().set().validators().stream()
                 .filter(validator -> queries.validatorOf(validator.key())
                         .filter(account -> account.score().isInactive())

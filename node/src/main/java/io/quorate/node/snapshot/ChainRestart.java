@@ -1,19 +1,15 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.state.StateTree;
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.LedgerSnapshots;
-import io.quorate.ledger.RestartState;
-import io.quorate.node.config.Chains;
+import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.chain.snapshot.RestartState;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.StagingStore.Beginning;
-import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
@@ -42,16 +38,18 @@ public final class ChainRestart implements AutoCloseable {
     /** An interrupted restart begins anew, so it notes nothing. */
     private static final byte[] NO_PROGRESS = {};
 
+    private final LoadedChain oldChain;
     private final Genesis old;
     private final Path scratch;
     private final BasePath oldBase;
     private final RocksBlockStore oldStore;
 
-    private ChainRestart(Genesis old, Path scratch, BasePath oldBase) {
-        this.old = old;
+    private ChainRestart(LoadedChain oldChain, Path scratch, BasePath oldBase) {
+        this.oldChain = oldChain;
+this.old = oldChain.genesis();
         this.scratch = scratch;
         this.oldBase = oldBase;
-        this.oldStore = RocksBlockStore.open(oldBase, old.chain(), RocksLimits.SMALL, new TreePages());
+        this.oldStore = Stores.open(oldBase, old, RocksLimits.SMALL);
     }
 
     /**
@@ -60,11 +58,11 @@ public final class ChainRestart implements AutoCloseable {
      * @param scratch an empty directory, which the caller deletes after closing the result
      * @throws IllegalArgumentException with the reason, if the file is damaged or proves nothing
      */
-    public static ChainRestart from(Path snapshot, SnapshotVerifier verifier, Path scratch) throws IOException {
+    public static ChainRestart from(Path snapshot, LoadedChain chain, SnapshotVerifier verifier, Path scratch) throws IOException {
         BasePath base = BasePath.open(scratch.resolve("old"));
         try {
-            SnapshotFile.restore(snapshot, verifier, base);
-            return new ChainRestart(verifier.genesis(), scratch, base);
+            SnapshotFile.restore(snapshot, chain, verifier, base);
+            return new ChainRestart(chain, scratch, base);
         } catch (IOException | RuntimeException e) {
             base.close();
             throw e;
@@ -78,7 +76,7 @@ public final class ChainRestart implements AutoCloseable {
 
     /** The validators of the old chain that are not jailed. One that is replacing its key has the new key. */
     public List<Genesis.Member> validators() {
-        LedgerQueries queries = new LedgerQueries(oldStore.state());
+        ChainQueries queries = new ChainQueries(oldStore.state());
         return oldStore.head().orElseThrow().epoch().set().validators().stream()
                 .map(validator -> queries.validatorOf(validator.key()).orElseThrow())
                 .filter(account -> !account.status().isJailed())
@@ -123,9 +121,9 @@ public final class ChainRestart implements AutoCloseable {
                 throw OperatorException.failure("the new genesis has another state or other rules than follow from the"
                         + " old chain: do not use it, and make it yourself with quorate restart plan");
             }
-            new LedgerSnapshots().derive(restorer, NO_PROGRESS);
+            new ChainSnapshots().derive(restorer, NO_PROGRESS);
             BlockStore.Commit first =
-                    GenesisBlock.of(genesis, Ledger.of(genesis, Chains.votes(genesis), SignatureSchemes.ed25519()));
+                    oldChain.restartedAs(genesis).genesisBlock();
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
             new StagingDirectory(base, genesis.chain()).install();
             target.create();
@@ -146,7 +144,7 @@ public final class ChainRestart implements AutoCloseable {
     private Hash inherit(Genesis genesis, StoreRestorer restorer) {
         restorer.put(RestartState.begin(genesis), NO_PROGRESS);
         try (StateView view = oldStore.snapshot()) {
-            LedgerSnapshots.forProven(
+            ChainSnapshots.forProven(
                     view, batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
         }
         return StateTree.root(restorer.state());

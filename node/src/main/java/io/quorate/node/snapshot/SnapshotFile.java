@@ -1,6 +1,7 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -86,12 +87,12 @@ public final class SnapshotFile {
                         new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sum))) {
             out.write(MARK);
             write(out, proof);
-            for (int level = 0; level < LedgerSnapshots.LEVELS; level++) {
-                if (write(out, view, LedgerSnapshots.level(level)) == 0) {
+            for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
+                if (write(out, view, ChainSnapshots.level(level)) == 0) {
                     break;
                 }
             }
-            write(out, view, LedgerSnapshots.PROVEN);
+            write(out, view, ChainSnapshots.PROVEN);
             out.writeInt(0);
             out.writeLong(sum.getValue());
         }
@@ -125,12 +126,12 @@ public final class SnapshotFile {
      * @return the header of the block after which the state is
      * @throws IllegalArgumentException with the reason and advice, if the file is damaged or proves nothing
      */
-    public static BlockHeader restore(Path file, SnapshotVerifier verifier, BasePath base) throws IOException {
+    public static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, BasePath base) throws IOException {
         CRC32C sum = new CRC32C();
         Genesis genesis = verifier.genesis();
         try (DataInputStream in = new DataInputStream(
                         new CheckedInputStream(new BufferedInputStream(Files.newInputStream(file)), sum));
-                Restoration restoration = SnapshotService.restoration(genesis, verifier.votes(), base)) {
+                Restoration restoration = SnapshotService.restoration(chain, base)) {
             Offer offer = verifiedOffer(in, verifier);
             boolean finished = false;
             try {

@@ -1,10 +1,9 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
@@ -12,7 +11,6 @@ import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.Timer;
-import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.SnapshotPolicy;
 import io.quorate.protocol.sync.SnapshotServer;
@@ -20,7 +18,6 @@ import io.quorate.protocol.sync.SnapshotSync;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message.SnapshotMessage;
 import io.quorate.protocol.types.PeerId;
@@ -77,7 +74,7 @@ public final class SnapshotService implements AutoCloseable {
      *
      * @param own whether a validator key is this node's
      */
-    public record Setup(SyncConfig config, SignatureScheme votes, BasePath base, Predicate<PublicKey> own) {}
+    public record Setup(SyncConfig config, SignatureScheme votes, LoadedChain chain, BasePath base, Predicate<PublicKey> own) {}
 
     /**
      * Creates the service. It must be closed before the store.
@@ -101,25 +98,25 @@ public final class SnapshotService implements AutoCloseable {
                 config,
                 setup.votes(),
                 store,
-                restoration(config.genesis(), setup.votes(), setup.base()),
+                restoration(setup.chain(), setup.base()),
                 outbound,
                 network::isNamed,
                 setup.own());
         this.server = new SnapshotServer(
                 config,
                 store,
-                new LedgerSnapshots(),
+                new ChainSnapshots(),
                 outbound,
                 this::isTrusted,
                 ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     }
 
-    /** Restores the ledger's state in the staging directory of a base path. */
-    static Restoration restoration(Genesis genesis, SignatureScheme votes, BasePath base) {
+    /** Restores the chain's state in the staging directory of a base path. */
+    static Restoration restoration(LoadedChain chain, BasePath base) {
         return new Restoration(
-                () -> GenesisBlock.of(genesis, Ledger.of(genesis, votes, SignatureSchemes.ed25519())),
-                new LedgerSnapshots(),
-                new StagingDirectory(base, genesis.chain()));
+                chain::genesisBlock,
+                new ChainSnapshots(),
+                new StagingDirectory(base, chain.genesis().chain()));
     }
 
     private boolean isTrusted(PeerId peer) {

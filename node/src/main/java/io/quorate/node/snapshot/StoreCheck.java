@@ -1,10 +1,10 @@
 package io.quorate.node.snapshot;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
@@ -20,7 +20,6 @@ import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
-import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.sync.SnapshotProver;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
@@ -46,6 +45,7 @@ import java.util.function.Consumer;
 public final class StoreCheck {
     private final RocksBlockStore store;
     private final Genesis genesis;
+private final BlockId first;
     private final SignatureScheme votes;
     private final Verifier verifier;
     private final Consumer<Progress> progress;
@@ -71,9 +71,10 @@ public final class StoreCheck {
         }
     }
 
-    private StoreCheck(RocksBlockStore store, Genesis genesis, SignatureScheme votes, Consumer<Progress> progress) {
+    private StoreCheck(RocksBlockStore store, LoadedChain chain, SignatureScheme votes, Consumer<Progress> progress) {
         this.store = store;
-        this.genesis = genesis;
+        this.genesis = chain.genesis();
+this.first = chain.genesisBlock().block().id();
         this.votes = votes;
         this.verifier = Verifier.of(genesis, votes, SignatureSchemes.ed25519());
         this.progress = progress;
@@ -88,13 +89,12 @@ public final class StoreCheck {
      * @throws io.quorate.protocol.port.StorageException if the store can't be read
      */
     public static Report run(
-            RocksBlockStore store,
-            Genesis genesis,
+            RocksBlockStore store, LoadedChain chain,
             SignatureScheme votes,
             Optional<Pin> trusted,
             Consumer<Progress> progress)
             throws WrongException {
-        return new StoreCheck(store, genesis, votes, progress).run(trusted);
+        return new StoreCheck(store, chain, votes, progress).run(trusted);
     }
 
     private Report run(Optional<Pin> trusted) throws WrongException {
@@ -102,9 +102,6 @@ public final class StoreCheck {
         store.verifyChecksums();
         Height to = head.block().height();
         Height from = store.oldest();
-        BlockId first = GenesisBlock.of(genesis, Ledger.of(genesis, votes, SignatureSchemes.ed25519()))
-                .block()
-                .id();
         Optional<BlockId> parent = Optional.empty();
         for (Height height = from; !height.isAfter(to); height = height.next()) {
             Block block = block(height);
@@ -235,15 +232,15 @@ public final class StoreCheck {
         long count = 0;
         long missing = StateAudit.MISSING_AT_START;
         try (StateView view = store.snapshot()) {
-            for (int level = 0; level < LedgerSnapshots.LEVELS; level++) {
-                long[] found = check(view, head, LedgerSnapshots.level(level), count);
+            for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
+                long[] found = check(view, head, ChainSnapshots.level(level), count);
                 if (found[0] == 0) {
                     break;
                 }
                 count += found[0];
                 missing += found[1];
             }
-            long[] found = check(view, head, LedgerSnapshots.PROVEN, count);
+            long[] found = check(view, head, ChainSnapshots.PROVEN, count);
             count += found[0];
             missing += found[1];
         }

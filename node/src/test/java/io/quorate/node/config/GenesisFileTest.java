@@ -9,7 +9,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.types.LedgerTerms;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -56,19 +55,50 @@ class GenesisFileTest {
     }
 
     @Test
-    void theChainIdIsTheTaggedHashOfTheExactBytes() {
-        byte[] tag = "quorate.genesis.v1".getBytes(StandardCharsets.US_ASCII);
+    void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
+        String canonical = ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
+            + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
+            + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
+            + "'validators':[{'name':'alice',"
+            + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
+            + "'accountKey':'f08c81459b7139dc7d00c08312dbe703b6e4a01b6f7c5a8c0365ff782699b3ba','stake':100}],"
+            + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true,"
+            + "'allotments':[]},'modules':["
+            + "{'name':'quorum','version':1,'settings':'08904e10a08d06188080808004208088b2a002'},"
+            + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}").replace('\'', '"');
+        Genesis dev = Chains.load("dev");
 
-        assertThat(parse(LOCAL).chain())
-                .isEqualTo(new ChainId(Sha256.hash(tag, LOCAL.getBytes(StandardCharsets.UTF_8))));
-        assertThat(parse(LOCAL + "\n").chain()).isNotEqualTo(parse(LOCAL).chain());
+        assertThat(GenesisFormat.canonical(dev)).asString(StandardCharsets.US_ASCII).isEqualTo(canonical);
+        assertThat(dev.chain()).isEqualTo(new ChainId(Sha256.hash(("quorate.genesis.v1" + canonical).getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    @Test
+    void anotherSpellingIsTheSameChain() {
+        assertThat(List.of(
+            LOCAL.replaceAll("\\s", ""),
+            LOCAL.replace("\"name\" : \"local\",", "").replace("\"validators\"", "\"name\":\"loc\\u0061l\",\"validators\""),
+            LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
+            LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
+            withStaking("{\"age\":true}"),
+            withQuorum("{'max_instances':'10000'}")))
+            .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
+    }
+
+    @Test
+    void otherContentIsAnotherChain() {
+        assertThat(Stream.of(LOCAL, LOCAL.replace("250ms", "251ms"), LOCAL.replace("bob", "rob"), withStaking("{\"age\":false}"), withQuorum("{'maxInstances':0}"), withModules("[]")).map(text -> parse(text).chain())).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aFileOfAnotherFormatIsRefused() {
+        refuses(LOCAL.replace("\"quorate-genesis-1\"", "1"), "it: its format is not \"quorate-genesis-1\"");
     }
 
     @Test
     void aWrittenGenesisReadsTheSame() {
         Genesis local = parse(LOCAL);
 
-        assertThat(new String(GenesisFile.write(local), StandardCharsets.UTF_8)).isEqualTo(LOCAL);
+        assertThat(GenesisFile.parse(GenesisFile.write(local), "it")).isEqualTo(local);
     }
 
     private static String withStaking(String staking) {
@@ -103,57 +133,48 @@ class GenesisFileTest {
                 withStaking(
                         "{ \"equivocationPenalty\" : 10001, \"agee\" : true, \"allotments\" : [ { \"accountKey\" : \""
                                 + alices + "\", \"stake\" : 0 } ] }"),
-                "it: staking.agee: unknown key; did you mean \"age\"?",
-                "it: staking.allotments[0].stake: is not a whole number from 1 to 2305843009213693952",
-                "it: staking.allotments[0].accountKey: another validator has the same",
-                "it: staking.equivocationPenalty: is not a whole number from 0 to 10000");
+                "staking.agee: unknown key; did you mean \"age\"?",
+                "staking.allotments[0].stake: is from 1 to 2305843009213693952",
+                "staking.equivocationPenalty: is from 0 to 10000");
         refuses(
                 withStaking("{ \"allotments\" : [ { \"accountKey\" : \"" + account("x")
                         + "\", \"stake\" : 2305843009213693952 } ] }"),
-                "it: staking: all stakes together are above 2^61");
+                "the total stake exceeds 2^61");
     }
 
-    private static String withLedger(String ledger) {
-        return LOCAL.stripTrailing().replaceFirst("\\}$", ", \"ledger\" : " + ledger + " }");
+    private static String withModules(String modules) {
+        return LOCAL.stripTrailing().replaceFirst("\\}$", ", \"modules\" : " + modules.replace('\'', '"') + " }");
     }
 
-    @Test
-    void missingLedgerKeysHaveTheirDefaults() {
-        assertThat(parse(LOCAL).ledger()).isEqualTo(LedgerTerms.DEFAULT);
-        assertThat(parse(withLedger("{}")).ledger()).isEqualTo(LedgerTerms.DEFAULT);
-        assertThat(parse(withLedger("{ \"retention\" : \"5s\" }")).ledger())
-                .isEqualTo(new LedgerTerms(10_000, 100_000, 1_000_000, 1 << 30, Duration.ofSeconds(5), List.of()));
+    private static String withQuorum(String settings) {
+        return withModules("[{'name':'quorum','version':1,'settings':" + settings + "},{'name':'kv','version':1}]");
     }
 
     @Test
-    void ledgerTermsAreWrittenAndReadTheSame() {
-        String key = account("x");
-        Genesis genesis = parse(withLedger("{ \"instances\" : 1, \"openDecisions\" : 2, \"keys\" : 3, \"bytes\" : 4,"
-                + " \"retention\" : \"0s\", \"weights\" : [ { \"key\" : \"" + key + "\", \"weight\" : 7 } ] }"));
+    void settingsAreWrittenAndReadTheSame() {
+        Genesis genesis = parse(withQuorum("{'retentionMillis':0,'weights':[{'account':'" + account("x") + "','weight':7}]}"));
+        QuorumProto.Settings settings = QuorumModule.SCHEMA.decodeSettings(genesis.modules().get(0).settings());
 
-        assertThat(genesis.ledger())
-                .isEqualTo(new LedgerTerms(
-                        1, 2, 3, 4, Duration.ZERO, List.of(new LedgerTerms.Weight(PublicKey.fromHex(key), 7))));
-        assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it").ledger()).isEqualTo(genesis.ledger());
+        assertThat(settings.getRetentionMillis()).isZero();
+        assertThat(settings.getMaxInstances()).isEqualTo(10_000);
+        assertThat(settings.getWeights(0).getWeight()).isEqualTo(7);
+        assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it")).isEqualTo(genesis);
     }
 
     @Test
-    void ledgerErrorsNameTheKeyAndTheProblem() {
-        String alices = parse(LOCAL).members().get(0).accountKey().toHex();
-        refuses(
-                withLedger("{ \"keyz\" : 1, \"bytes\" : -1, \"retention\" : \"876001h\", \"weights\" : [ { \"key\" : \""
-                        + alices + "\", \"weight\" : 0 } ] }"),
-                "it: ledger.keyz: unknown key; did you mean \"keys\"?",
-                "it: ledger.weights[0].weight: is not a whole number from 1 to 1152921504606846976",
-                "it: ledger.weights[0].key: has a weight already: an account with stake weighs what its stake does",
-                "it: ledger.bytes: is not a whole number from 0 to 9223372036854775807",
-                "it: ledger.retention: 876001h is not within 0s to 876000h");
-        String half = "\", \"weight\" : 1152921504606846976 }";
-        refuses(
-                withLedger("{ \"weights\" : [ { \"key\" : \"" + account("x") + half + ", { \"key\" : \"" + account("y")
-                        + half + " ] }"),
-                "it: ledger: all weights together are above 2^60");
+    void moduleErrorsNameTheModuleAndTheProblem() {
+        refuses(withQuorum("{'keyz':1}"), "modules[0]: Cannot find field: keyz", "expected {maxInstances, ");
+        refuses(withQuorum("{'maxBytes':-1}"), "module quorum rejects its settings: a quota must not be negative");
+        refuses(withQuorum("{'weights':[{'account':'ab','weight':1}]}"), "settings.weights[0].account: has 2 characters");
+        refuses(withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"), "at most 2^60");
+        refuses(withModules("[{'name':'kv','version':2}]"), "its schema is of module kv version 1");
+        refuses(withModules("[{'name':'kv','version':1},{'name':'kv','version':1}]"), "modules[1]: is a duplicate");
+        refuses(withModules("[{'name':'escrow','version':1}]"), "\"escrow\" is not built in, and has no jar");
+        refuses(withModules("[{'name':'staking','version':1}]"), "the module name staking is taken");
     }
+
+
+
 
     private static String account(String name) {
         return SignatureSchemes.ed25519()
@@ -166,11 +187,11 @@ class GenesisFileTest {
     void anUnknownKeyIsAnErrorThatSuggestsTheNearestOne() {
         refuses(
                 LOCAL.replace("\"delta\"", "\"detla\""),
-                "it: detla: unknown key; did you mean \"delta\"?",
-                "it: delta: is missing");
+                "detla: unknown key; did you mean \"delta\"?",
+                "delta: is missing");
         refuses(
                 LOCAL.replaceFirst("\"stake\"", "\"steak\""),
-                "it: validators[0].steak: unknown key; did you mean \"stake\"?");
+                "validators[0].steak: unknown key; did you mean \"stake\"?");
     }
 
     @Test
@@ -178,12 +199,11 @@ class GenesisFileTest {
         refuses(
                 LOCAL.replace("\"250ms\"", "\"1 fortnight\"")
                         .replace("1048576", "12")
-                        .replace("5000", "\"many\"")
+                        
                         .replace("\"ed25519\"", "\"rot13\""),
-                "it: delta: \"1 fortnight\" is not a duration: write it like 250ms, 20s, 5m or 1h",
-                "it: maxBlockBytes: is not a whole number from 141312 to 8388608",
-                "it: maxBlockTransactions: is not a whole number from 1 to 65535",
-                "it: scheme: there is no scheme \"rot13\"; there are ed25519, ml-dsa-65, falcon-1024-round3,"
+                "delta: \"1 fortnight\" is not a duration: write it like 250ms, 20s, 5m or 1h",
+                "maxBlockBytes: must be at least 141312",
+                "scheme: there is no scheme \"rot13\"; there are ed25519, ml-dsa-65, falcon-1024-round3,"
                         + " ed25519+ml-dsa-65, ed25519+falcon-1024-round3");
     }
 
@@ -192,10 +212,10 @@ class GenesisFileTest {
         refuses(
                 LOCAL.replaceFirst(
                         "\"consensusKey\" : \"[0-9a-f]{64}\"", "\"consensusKey\" : \"" + "0".repeat(64) + "\""),
-                "it: validators[0].consensusKey: is no valid key of ed25519");
+                "validators[0].consensusKey: is no valid key of ed25519");
         refuses(
                 LOCAL.replaceFirst("\"accountKey\" : \"[0-9a-f]{64}\"", "\"accountKey\" : \"abc\""),
-                "it: validators[0].accountKey: has 3 characters; a key of ed25519 has 64 hexadecimal digits");
+                "validators[0].accountKey: has 3 characters; a key of ed25519 has 64 hexadecimal digits");
     }
 
     @Test
@@ -208,29 +228,29 @@ class GenesisFileTest {
 
         refuses(
                 LOCAL.replace(bobsAccount, alicesAccount),
-                "it: validators[1].accountKey: another validator has the same");
-        refuses(LOCAL.replace(bobsKey, alicesKey), "it: validators[1].consensusKey: another validator has the same");
-        refuses(LOCAL.replace("\"bob\"", "\"alice\""), "it: validators[1].name: another validator has the same");
+                "validators[1].accountKey: is a duplicate");
+        refuses(LOCAL.replace(bobsKey, alicesKey), "validators[1].consensusKey: is a duplicate");
+        refuses(LOCAL.replace("\"bob\"", "\"alice\""), "validators[1].name: is a duplicate");
     }
 
     @Test
     void theSumOfStakesIsLimited() {
         refuses(
                 LOCAL.replace("\"stake\" : 100", "\"stake\" : " + (1L << 61)),
-                "it: validators: the stakes together are above 2^61");
+                "the total stake exceeds 2^61");
         refuses(
                 LOCAL.replaceFirst("\"stake\" : 100", "\"stake\" : 0"),
-                "it: validators[0].stake: is not a whole number");
+                "validators[0].stake: is from 1");
     }
 
     @Test
     void aBlockMustFitTheLongestTransaction() {
         assertThat(parse(LOCAL.replace("1048576", "141312")).limits().bytes()).isEqualTo(141_312);
         for (String bytes : List.of("0", "141311", "8388609", "99999999999999999999", "-1", "1e6", "\"141312\"")) {
-            refuses(LOCAL.replace("1048576", bytes), "it: maxBlockBytes: is not a whole number from 141312 to 8388608");
+            refuses(LOCAL.replace("1048576", bytes), "maxBlockBytes: ");
         }
         for (String count : List.of("0", "65536")) {
-            refuses(LOCAL.replace("5000", count), "it: maxBlockTransactions: is not a whole number from 1 to 65535");
+            refuses(LOCAL.replace("5000", count), "maxBlockTransactions: is from 1 to 65535");
         }
     }
 
@@ -238,16 +258,16 @@ class GenesisFileTest {
     void developmentKeysAreRefusedOnOtherChains() {
         refuses(
                 LOCAL.replace("\"development\" : true", "\"development\" : false"),
-                "it: validators[0].consensusKey: is a public development key");
+                "validators[0].consensusKey: is a public development key");
     }
 
     @Test
     void badJsonIsReportedInOneLineWithItsPosition() {
-        refuses("{\n  \"format\" : 1,,\n}", "it is not good JSON: ", "(line 2, column ");
-        refuses("", "it is not a JSON object");
-        refuses("[]", "it is not a JSON object");
-        refuses(LOCAL + LOCAL, "it is not good JSON: ");
-        refuses(LOCAL.replace("\"name\" : \"local\"", "\"name\" : \"a\", \"name\" : \"b\""), "it is not good JSON: ");
+        refuses("{\n  \"format\" : 1,,\n}", "it: invalid JSON: ", "(line 2, column ");
+        refuses("", "it must be an object");
+        refuses("[]", "it must be an object");
+        refuses(LOCAL + LOCAL, "it: invalid JSON: ");
+        refuses(LOCAL.replace("\"name\" : \"local\"", "\"name\" : \"a\", \"name\" : \"b\""), "it: invalid JSON: ");
     }
 
     @Test

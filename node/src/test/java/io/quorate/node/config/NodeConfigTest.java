@@ -39,17 +39,7 @@ class NodeConfigTest {
                 KeyEntry.generate(KeyPurpose.INSTANCE, SignatureSchemes.ed25519(), random)
                         .publicKey(),
                 new VotingPower(1));
-        Genesis genesis = new Genesis(
-                local.chain(),
-                "production",
-                false,
-                local.time(),
-                local.scheme(),
-                local.delta(),
-                local.blockInterval(),
-                local.epochDuration(),
-                local.limits(),
-                List.of(member));
+        Genesis genesis = new Genesis(local.chain(), "production", false, local.time(), local.scheme(), local.delta(), local.blockInterval(), local.epochDuration(), local.limits(), List.of(member)).withModules(Ledger.SPECS);
         return Files.write(directory.resolve("production.json"), GenesisFile.write(genesis));
     }
 

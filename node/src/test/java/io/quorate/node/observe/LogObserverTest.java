@@ -1,8 +1,9 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.staking.EpochEnd;
+import io.quorate.chain.slashing.EvidenceRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.Ledger;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;
@@ -43,7 +44,7 @@ class LogObserverTest {
     @Test
     void keepingTheLastValidatorIsLogged() {
         finalized(event(
-                Ledger.VALIDATOR_KEPT, Map.of("account", "ab", "name", "alice", "power", "95", "reason", "jailed")));
+                EpochEnd.VALIDATOR_KEPT, Map.of("account", "ab", "name", "alice", "power", "95", "reason", "jailed")));
         assertThat(log.lines())
                 .containsExactly("block 7: alice is the last validator and STAYS IN THE SET although it is jailed: an"
                         + " empty set could finalize nothing. Bring in other validators (quorate validator join)");
@@ -52,7 +53,7 @@ class LogObserverTest {
     @Test
     void aSlashingIsLoggedWithValidatorReasonAndPenalty() {
         finalized(event(
-                Ledger.VALIDATOR_SLASHED,
+                EvidenceRules.VALIDATOR_SLASHED,
                 Map.ofEntries(
                         Map.entry("account", "ab"),
                         Map.entry("name", "dave"),
@@ -82,7 +83,7 @@ class LogObserverTest {
     @Test
     void ordinaryEventsCauseNoWarning() {
         finalized(
-                event(Ledger.EPOCH_ENDED, Map.of("epoch", "1", "joined", "1", "left", "0")),
+                event(EpochEnd.EPOCH_ENDED, Map.of("epoch", "1", "joined", "1", "left", "0")),
                 event("validator.joined", Map.of("name", "eve")));
         assertThat(log.lines()).isEmpty();
     }

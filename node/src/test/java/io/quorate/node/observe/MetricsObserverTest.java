@@ -1,10 +1,10 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.slashing.EvidenceRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
@@ -63,7 +63,7 @@ class MetricsObserverTest {
 
     private static Application.Event penalty(String reason, int validator, long epoch, long view) {
         return new Application.Event(
-                Ledger.VALIDATOR_SLASHED,
+                EvidenceRules.VALIDATOR_SLASHED,
                 new TreeMap<>(Map.of(
                         "reason", reason,
                         "key", PublicKey.of(new byte[] {(byte) validator}).toHex(),

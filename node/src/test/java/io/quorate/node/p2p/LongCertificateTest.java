@@ -2,7 +2,6 @@ package io.quorate.node.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -50,23 +49,13 @@ class LongCertificateTest {
             .mapToObj(i -> SCHEME.signer(Sha256.hash(new byte[i]).toBytes()))
             .toList();
     private final Genesis model = Chains.load("local4-pq");
-    private final Genesis genesis = new Genesis(
-            model.chain(),
-            "hundred",
-            true,
-            model.time(),
-            SCHEME.id(),
-            model.delta(),
-            model.blockInterval(),
-            model.epochDuration(),
-            model.limits(),
-            IntStream.range(0, keys.size())
+    private final Genesis genesis = new Genesis(model.chain(), "hundred", true, model.time(), SCHEME.id(), model.delta(), model.blockInterval(), model.epochDuration(), model.limits(), IntStream.range(0, keys.size())
                     .mapToObj(i -> new Genesis.Member(
                             "v" + i,
                             keys.get(i).publicKey(),
                             keys.get(i).publicKey().address(),
                             new VotingPower(1)))
-                    .toList());
+                    .toList()).withModules(Ledger.SPECS);
 
     @Test
     void itTravelsBetweenVotesIsStoredAndVerifies(@TempDir Path directory) throws IOException {
@@ -107,7 +96,7 @@ class LongCertificateTest {
     }
 
     private Certificate stored(Certificate certificate, Path directory) {
-        Commit first = GenesisBlock.of(genesis, Ledger.of(genesis, SCHEME, SignatureSchemes.ed25519()));
+        Commit first = GenesisBlock.of(genesis, Ledger.chain(genesis, SCHEME, SignatureSchemes.ed25519()));
         List<Entry> recovered = new ArrayList<>();
         try (BasePath base = BasePath.open(directory)) {
             try (FileSigningJournal journal = journal(base);
@@ -139,6 +128,6 @@ class LongCertificateTest {
     }
 
     private RocksBlockStore store(BasePath base) {
-        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
+        return Stores.open(base, genesis, RocksLimits.SMALL);
     }
 }

@@ -1,14 +1,14 @@
 package io.quorate.node.rpc;
 
+import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.Operation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
@@ -37,7 +37,7 @@ class ConsistentReadsTest {
 
     @BeforeEach
     void start() {
-        node.execute(Ledger.of(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(Ledger.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         serve(Duration.ofMinutes(1));
     }
 
@@ -67,7 +67,7 @@ class ConsistentReadsTest {
         BlockTime now = BlockTime.max(
                 new BlockTime(node.clock().millis()), node.consensus().head().time());
         return new TransactionBuilder(FakeNode.CHAIN, now.plus(Duration.ofMinutes(5)))
-                .add(new Operation.PutValue("k", Bytes.ofText(value), Optional.empty()))
+                .add(new KvOperation.PutValue("k", Bytes.ofText(value), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.node.rpc;
 
+import io.quorate.chain.Chain;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.DiskHealth;
@@ -261,28 +261,23 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
+    public Chain chain() {
+        return Ledger.chain(genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+    }
+
+    @Override
     public Genesis genesis() {
         return served.map(ServedChain::genesis).orElseGet(FakeNode::ownGenesis);
     }
 
     private static Genesis ownGenesis() {
-        return new Genesis(
-                CHAIN,
-                "fake",
-                true,
-                new BlockTime(0),
-                "ed25519",
-                Duration.ofMillis(250),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(20),
-                new BlockLimits(1 << 20, 1_000),
-                Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
+        return new Genesis(CHAIN, "fake", true, new BlockTime(0), "ed25519", Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(20), new BlockLimits(1 << 20, 1_000), Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
                         .map(keys -> new Genesis.Member(
                                 keys.id(),
                                 keys.validator().publicKey(),
                                 keys.account().publicKey(),
                                 new VotingPower(1)))
-                        .toList());
+                        .toList()).withModules(Ledger.SPECS);
     }
 
     @Override
@@ -672,7 +667,7 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     /** From now on, a real ledger executes each transaction in its own block. */
-    void execute(Ledger ledger) {
+    void execute(Chain ledger) {
         apply(ledger.genesis(genesis()).changes());
         behave(transaction -> {
             BlockContext context = new BlockContext(

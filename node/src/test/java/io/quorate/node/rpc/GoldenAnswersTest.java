@@ -1,14 +1,17 @@
 package io.quorate.node.rpc;
 
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockId;
@@ -194,13 +197,13 @@ class GoldenAnswersTest {
         call("kv.get", "['none']");
         call("kv.prove", "['k']");
         call("kv.prove", "['none']");
-        String put = signed(new Operation.PutValue("bytes", Bytes.of(new byte[] {-1}), Optional.empty()));
+        String put = signed(new KvOperation.PutValue("bytes", Bytes.of(new byte[] {-1}), Optional.empty()));
         String id = textOf("tx.submit", "['" + put + "']", "/id");
         call("tx.submit", "['" + put + "']");
         call("tx.get", "['" + id + "']");
         call("tx.wait", "['" + id + "']");
         call("kv.get", "['bytes']");
-        call("tx.submit", "['" + signed(new Operation.Unjail()) + "',60000]");
+        call("tx.submit", "['" + signed(new StakingOperation.Unjail()) + "',60000]");
         call("tx.get", "['" + "00".repeat(32) + "']");
         call("tx.wait", "['" + "00".repeat(32) + "',0]");
         call("chain.receipt", "{'key':'k'}");
@@ -218,7 +221,7 @@ class GoldenAnswersTest {
 
     private void consensus() {
         Evidence evidence = Evidence.of(vote(1), vote(2)).orElseThrow();
-        call("tx.submit", "['" + signed(new Operation.SubmitEvidence(evidence)) + "',60000]");
+        call("tx.submit", "['" + signed(new SubmitEvidence(evidence)) + "',60000]");
         call("consensus.evidence", "[]");
         call("consensus.state", "[]");
         call("consensus.validators", "[]");

@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.json.JsonSchema;
+import io.quorate.api.json.Parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,12 +47,12 @@ class JsonRpcStandardTest {
                     method(
                             "get_data",
                             List.of(),
-                            values -> RpcJson.array().add("hello").add(5)),
+                            values -> Json.array().add("hello").add(5)),
                     method(
                             "echo",
                             List.of(new Parameter(
                                     "text", new JsonSchema.Text(0, JsonSchema.MAX_TEXT), false, Optional.empty(), "")),
-                            values -> RpcJson.object()
+                            values -> Json.object()
                                     .put("text", values.path("text").asText("nothing"))),
                     method("break", List.of(), values -> {
                         throw new IllegalStateException("on purpose");
@@ -67,7 +69,7 @@ class JsonRpcStandardTest {
                 name,
                 "",
                 parameters,
-                RpcJson.object(),
+                Json.object(),
                 List.of(),
                 false,
                 arguments ->
@@ -84,7 +86,7 @@ class JsonRpcStandardTest {
     private RpcMethod listener(String name, String... parameters) {
         return method(name, numbers(false, parameters), values -> {
             called.add(name);
-            return RpcJson.object();
+            return Json.object();
         });
     }
 

@@ -1,8 +1,9 @@
 package io.quorate.node.rpc;
 
+import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
@@ -10,7 +11,6 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Operation;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.LocalNodes;
@@ -63,7 +63,7 @@ class PrunedNodesTest {
     private static Transaction value(NodeService node, Duration lifetime) {
         return new TransactionBuilder(
                         node.genesis().chain(), new BlockTime(System.currentTimeMillis() + lifetime.toMillis()))
-                .add(new Operation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
+                .add(new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
     }
 

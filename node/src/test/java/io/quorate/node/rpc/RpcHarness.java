@@ -101,7 +101,7 @@ public final class RpcHarness implements AutoCloseable {
     }
 
     public RpcHarness withLedger() {
-        node.execute(Ledger.of(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
+        node.execute(Ledger.chain(node.genesis(), SignatureSchemes.ed25519(), SignatureSchemes.ed25519()));
         return this;
     }
 

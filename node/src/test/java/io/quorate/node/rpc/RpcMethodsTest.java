@@ -1,14 +1,16 @@
 package io.quorate.node.rpc;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.transport.Origin;
@@ -51,7 +53,7 @@ class RpcMethodsTest {
     }
 
     private static Transaction transaction(String instance) {
-        return signed(new Operation.RegisterInstance(instance));
+        return signed(new QuorumOperation.RegisterInstance(instance));
     }
 
     private static Transaction signed(Operation... operations) {
@@ -431,7 +433,7 @@ class RpcMethodsTest {
     @Test
     void aGrantShowsWhoHasSignedAndWhoHasNot() {
         PublicKey dave = DevelopmentKeys.DAVE.account().publicKey();
-        Operation grant = new Operation.GrantStake(Bytes.of(new byte[16]), dave, new VotingPower(5));
+        Operation grant = new StakingOperation.GrantStake(Bytes.of(new byte[16]), dave, new VotingPower(5));
         String id = "['" + "00".repeat(16) + "']";
         assertThat(rpc.error("consensus.grant", id).get("code").intValue()).isEqualTo(-32003);
 
@@ -657,9 +659,9 @@ class RpcMethodsTest {
         JsonNode early = rpc.error("system.quorum.reveal", "['a','hidden','red','" + nonce(7) + "']");
         assertThat(early.get("code").intValue()).isEqualTo(-32008);
         assertThat(early.at("/data/waitMillis").longValue()).isBetween(1L, 60_000L);
-        Operation reveal = new Operation.RevealBallot(
+        Operation reveal = new QuorumOperation.RevealBallot(
                 "a", "hidden", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
-        JsonNode own = rpc.error("tx.submit", "['" + hex(signed(new Operation.Leave(), reveal)) + "']");
+        JsonNode own = rpc.error("tx.submit", "['" + hex(signed(new StakingOperation.Leave(), reveal)) + "']");
         assertThat(own.get("code").intValue()).as("signed by the client").isEqualTo(-32008);
         assertThat(rpc.node.submitted()).as("nothing was sent").hasSize(submitted);
 
@@ -684,7 +686,7 @@ class RpcMethodsTest {
     void aRevealForAnUnknownDecisionIsRefused() {
         rpc.result("system.register", "['a']");
         int submitted = rpc.node.submitted().size();
-        Operation reveal = new Operation.RevealBallot(
+        Operation reveal = new QuorumOperation.RevealBallot(
                 "a", "elsewhere", "red", Bytes.of(HexFormat.of().parseHex(nonce(7))));
         for (JsonNode error : List.of(
                 rpc.error("system.quorum.reveal", "['a','elsewhere','red','" + nonce(7) + "']"),
@@ -729,7 +731,7 @@ class RpcMethodsTest {
         String voted = rpc.result("system.quorum.vote", "['a', 'd', 'v', 1]")
                 .get("txId")
                 .textValue();
-        Operation grant = new Operation.GrantStake(
+        Operation grant = new StakingOperation.GrantStake(
                 Bytes.of(new byte[16]), DevelopmentKeys.DAVE.account().publicKey(), new VotingPower(5));
         rpc.result("tx.submit", "['" + hex(signedBy(DevelopmentKeys.ALICE, grant)) + "',60000]");
         List<List<String>> calls = List.of(

@@ -65,7 +65,7 @@ class SignedCallsTest {
 
             rpc.node.seal(
                     List.of(vote),
-                    List.of(new TransactionResult.Failed(vote.id(), 0, "DECISION_CLOSED", new byte[] {1})));
+                    List.of(new TransactionResult.Failed(vote.id(), 0, "quorum", "DECISION_CLOSED", new byte[] {8, 1})));
 
             JsonNode later = rpc.result("tx.wait", "['" + id + "']");
             assertThat(later.path("id").textValue()).isEqualTo(id);
@@ -104,7 +104,7 @@ class SignedCallsTest {
     void theErrorForAFailedTransactionHasTheLedgersCode() {
         try (RpcHarness rpc = new RpcHarness(directory)) {
             rpc.node.behave(transaction -> new FakeNode.Fate.Sealed(
-                    new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
+                    new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0])));
             JsonNode error = rpc.error("kv.put", "['k','v']");
             assertThat(error.get("code").intValue()).isEqualTo(-32000);
             assertThat(error.get("message").textValue()).isEqualTo("the key belongs to the sender that first wrote it");
@@ -221,7 +221,7 @@ class SignedCallsTest {
                     .submitted()
                     .forEach(transaction -> rpc.node.seal(
                             List.of(transaction),
-                            List.of(new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2}))));
+                            List.of(new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0]))));
             held.forEach(
                     call -> assertThat(call.join().at("/error/code").intValue()).isEqualTo(-32000));
         }

@@ -1,12 +1,13 @@
 package io.quorate.node.rpc;
 
+import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
@@ -154,7 +155,7 @@ class StrangersCallsTest {
     /** A transaction of a little more than 32 KiB. */
     private static Transaction transaction(RpcHarness rpc, int salt) {
         Signer signer = DevelopmentKeys.BOB.account().signer();
-        Operation put = new Operation.PutValue("k", Bytes.of(new byte[32 * 1024]), Optional.empty());
+        Operation put = new KvOperation.PutValue("k", Bytes.of(new byte[32 * 1024]), Optional.empty());
         Transaction.Draft draft = new Transaction.Draft(
                 rpc.node.genesis().chain(),
                 signer.publicKey(),

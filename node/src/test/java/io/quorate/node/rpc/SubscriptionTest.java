@@ -572,7 +572,7 @@ class SubscriptionTest {
             assertThat(socket.unread()).as("notifications before the answer").isZero();
             rpc.node.seal(
                     List.of(transaction),
-                    List.of(new TransactionResult.Failed(transaction.id(), 0, "NOT_OWNER", new byte[] {2})));
+                    List.of(new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0])));
             assertThat(socket.answer().at("/0/result/fromHeight").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(1);
             assertThat(socket.notification().get("height").intValue()).isEqualTo(2);

@@ -1,9 +1,9 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
@@ -58,7 +58,7 @@ public record LocalNodes(Path directory) {
     public static Transaction value(NodeService node, int number) {
         BlockTime expiry = new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(2));
         return new TransactionBuilder(node.genesis().chain(), expiry)
-                .add(new Operation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()))
+                .add(new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()))
                 .sign(DevelopmentKeys.DAVE.account().signer());
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.state.TreePages;
+import io.quorate.chain.Chain;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
@@ -43,11 +43,11 @@ final class LongChain {
 
     /** Fills a new base path of the chain {@code local}. The last block of each epoch, and the last of all, are certified. */
     static void write(Path basePath, Genesis genesis, int blocks) {
-        Ledger ledger = Ledger.of(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
+        Chain ledger = Ledger.chain(genesis, SignatureSchemes.ed25519(), SignatureSchemes.ed25519());
         long now = System.currentTimeMillis();
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages())) {
+                        Stores.open(base, genesis, RocksLimits.DEFAULT)) {
             store.commit(GenesisBlock.of(genesis, ledger));
             for (int left = blocks - 1; left >= 0; left--) {
                 store.commit(next(store, genesis, ledger, new BlockTime(now - 20L * left), left == 0));
@@ -57,7 +57,7 @@ final class LongChain {
     }
 
     private static BlockStore.Commit next(
-            BlockStore store, Genesis genesis, Ledger ledger, BlockTime time, boolean newest) {
+            BlockStore store, Genesis genesis, Chain ledger, BlockTime time, boolean newest) {
         BlockStore.Head head = store.head().orElseThrow();
         BlockStore.EpochStart epoch = head.epoch();
         Height height = head.block().height().next();

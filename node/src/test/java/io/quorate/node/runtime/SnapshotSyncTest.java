@@ -3,7 +3,6 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerQueries;
@@ -216,7 +215,7 @@ class SnapshotSyncTest {
             Daemon.run(config, () -> NodeKeys.load(config, Map.of()), () -> config);
 
             try (StoppedNode dave =
-                    StoppedNode.open(config.genesis(), config.storage().basePath())) {
+                    StoppedNode.open(LoadedChain.of(config.genesis()), config.storage().basePath())) {
                 assertThat(dave.blocks().oldest()).isGreaterThan(new Height(BLOCKS));
                 assertThat(dave.blocks().block(halt)).contains(awaitBlock(alice, halt));
             }
@@ -282,14 +281,14 @@ class SnapshotSyncTest {
     private static BlockHeader export(Path basePath, Genesis genesis, Path file) throws IOException {
         try (BasePath base = BasePath.open(basePath);
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        Stores.open(base, genesis, RocksLimits.SMALL)) {
             return SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
     }
 
     private static BlockHeader restore(Path file, Genesis genesis, Path basePath) throws IOException {
         try (BasePath base = BasePath.open(basePath)) {
-            return SnapshotFile.restore(file, new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
+            return SnapshotFile.restore(file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
         }
     }
 

@@ -3,11 +3,10 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.Space;
 import io.quorate.chain.state.StateTree;
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.memory.MemoryBlockStore;
@@ -105,7 +104,7 @@ class StateRecoveryTest {
             grow(store, 5);
             assertThat(differences(store)).isEmpty();
             for (int number = 0; number < KEYS; number++) {
-                StateKey key = Space.VALUE.numbered(number);
+                StateKey key = Space.TABLE.numbered(number);
                 assertThat(StateTree.prove(store.state(), key)).isEqualTo(StateTree.prove(neverCrashed.state(), key));
             }
         }
@@ -221,7 +220,7 @@ class StateRecoveryTest {
     /** The keys at which a store differs from the one that never crashed: of any value, or of a page of the right tree. */
     private List<StateKey> differences(BlockStore store) {
         return Stream.concat(
-                        neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.VALUE::numbered))
+                        neverCrashed.keys().stream(), LongStream.range(0, KEYS).mapToObj(Space.TABLE::numbered))
                 .filter(key -> !store.state()
                         .get(key)
                         .map(Bytes::of)
@@ -314,7 +313,7 @@ class StateRecoveryTest {
     }
 
     private RocksBlockStore open(BasePath base) {
-        return RocksBlockStore.open(base, genesis.chain(), RocksLimits.DEFAULT, new TreePages());
+        return Stores.open(base, genesis, RocksLimits.DEFAULT);
     }
 
     private static void checkpoint(RocksBlockStore store) {
@@ -346,8 +345,8 @@ class StateRecoveryTest {
         Random random = new Random(height(store));
         Overlay overlay = new Overlay(store.state());
         for (int i = 0; i < 20; i++) {
-            overlay.delete(Space.VALUE.numbered(random.nextInt(KEYS)));
-            overlay.put(Space.VALUE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(maxValueBytes)]);
+            overlay.delete(Space.TABLE.numbered(random.nextInt(KEYS)));
+            overlay.put(Space.TABLE.numbered(random.nextInt(KEYS)), new byte[random.nextInt(maxValueBytes)]);
         }
         Hash root = StateTree.update(overlay);
         commit(store, root, new StateChanges(overlay.changes()));

@@ -42,12 +42,12 @@ class StoppedNodeTest {
         Path base = config.storage().basePath();
         try (Node node = LocalNodes.start(config)) {
             assertThat(node.halted().get(1, TimeUnit.MINUTES)).isEqualTo(new Height(3));
-            assertThatThrownBy(() -> StoppedNode.open(config.genesis(), base))
+            assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(config.genesis()), base))
                     .isInstanceOf(OperatorException.class)
                     .hasMessageContaining("in use");
         }
         Map<Path, Hash> before = content(base.resolve("db"));
-        try (StoppedNode node = StoppedNode.open(config.genesis(), base)) {
+        try (StoppedNode node = StoppedNode.open(LoadedChain.of(config.genesis()), base)) {
             assertThat(node.consensus().head().height()).isEqualTo(new Height(3));
             assertThat(node.blocks().block(new Height(2))).isPresent();
             assertThat(node.durable()).isEqualTo(new Height(3));
@@ -56,8 +56,8 @@ class StoppedNodeTest {
                     .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("stopped"));
         }
         assertThat(content(base.resolve("db"))).isEqualTo(before);
-        assertThatThrownBy(() -> StoppedNode.open(Chains.load("local"), base)).hasMessageContaining("holds chain");
-        assertThatThrownBy(() -> StoppedNode.open(config.genesis(), directory.resolve("none")))
+        assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(Chains.load("local")), base)).hasMessageContaining("holds chain");
+        assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(config.genesis()), directory.resolve("none")))
                 .hasMessageContaining("no node's base path");
         assertThat(directory.resolve("none")).doesNotExist();
     }

@@ -3,9 +3,8 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
@@ -45,12 +44,12 @@ class RestorationTest {
         List<StateEntry> entries = sample.entries();
         int half = entries.size() / 2;
         try (BasePath base = BasePath.open(directory)) {
-            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
 
                 restoration.choose(offer.header());
                 restoration.add(entries.subList(0, half));
             }
-            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
                 assertThat(restoration.current().orElseThrow()).isEqualTo(offer.header());
                 restoration.choose(offer.header());
                 assertThat(restoration.last(new StateRange(new byte[] {0}, new byte[] {-1})))
@@ -61,10 +60,10 @@ class RestorationTest {
                 install(restoration, base);
             }
             try (RocksBlockStore store =
-                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                    Stores.open(base, genesis, RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
-                assertThat(new LedgerQueries(store.state()).value("key7")).isPresent();
+                assertThat(new ChainQueries(store.state()).value("key7")).isPresent();
             }
         }
         assertThat(directory.resolve("restoring")).doesNotExist();
@@ -76,7 +75,7 @@ class RestorationTest {
         List<StateEntry> some = new ArrayList<>(entries);
         StateEntry missing = some.remove(some.size() - 5);
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             restoration.choose(offer.header());
             restoration.add(some);
             assertThat(restoration.isComplete()).isFalse();
@@ -94,7 +93,7 @@ class RestorationTest {
         List<StateEntry> changed = new ArrayList<>(entries);
         changed.set(entries.size() - 1, new StateEntry(last.key(), new byte[] {1}));
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             restoration.choose(offer.header());
             assertThat(restoration.add(changed).orElseThrow().reason()).contains("is not in the state");
             assertThat(restoration.last(new StateRange(new byte[] {0}, new byte[] {-1})))
@@ -113,7 +112,7 @@ class RestorationTest {
         List<StateEntry> disguised = SnapshotSample.disguised(entries);
         assertThat(disguised).isNotEmpty();
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             restoration.choose(offer.header());
             List<StateEntry> sent = new ArrayList<>(first ? disguised : entries);
             sent.addAll(first ? entries : disguised);
@@ -123,7 +122,7 @@ class RestorationTest {
             assertThat(restoration.isComplete()).isTrue();
             install(restoration, base);
             try (RocksBlockStore store =
-                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                    Stores.open(base, genesis, RocksLimits.SMALL)) {
                 for (StateEntry entry : entries) {
                     assertThat(store.state().get(entry.key()))
                             .as("%s", entry.key())
@@ -138,7 +137,7 @@ class RestorationTest {
         List<StateEntry> moved = SnapshotSample.moved(sample.entries());
         StateEntry last = moved.get(moved.size() - 1);
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             restoration.choose(offer.header());
             restoration.add(sample.entries().stream()
                     .filter(entry -> entry.key().compareTo(last.key()) < 0)
@@ -151,7 +150,7 @@ class RestorationTest {
     void aRestorationThatWasInterruptedAtItsEndBeginsAgain() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
             Path obstacle = directory.resolve("restoring/sealed/obstacle");
-            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
                 restoration.choose(offer.header());
                 restoration.add(sample.entries());
                 Files.createDirectories(obstacle);
@@ -166,7 +165,7 @@ class RestorationTest {
     @Test
     void aDeletionThatWasInterruptedIsCompleted() throws IOException {
         try (BasePath base = BasePath.open(directory)) {
-            try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
                 restoration.choose(offer.header());
             }
             Files.delete(directory.resolve("restoring/format"));
@@ -175,7 +174,7 @@ class RestorationTest {
     }
 
     private void restoresAll(BasePath base) {
-        try (Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+        try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             restoration.choose(offer.header());
             restoration.add(sample.entries());
             assertThat(restoration.isComplete()).isTrue();
@@ -187,7 +186,7 @@ class RestorationTest {
     @Test
     void theOldStoreStaysUntilTheSealedOneIsInstalledAndACrashInBetweenLosesNothing() throws IOException {
         try (BasePath base = BasePath.open(directory);
-                Restoration restoration = SnapshotService.restoration(genesis, SCHEME, base)) {
+                Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
             Path old = Files.createFile(base.database().resolve("CURRENT"));
             restoration.choose(offer.header());
             restoration.add(sample.entries());
@@ -201,7 +200,7 @@ class RestorationTest {
             assertThat(staging.sealed()).contains(HEIGHT);
             staging.install();
             try (RocksBlockStore store =
-                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                    Stores.open(base, genesis, RocksLimits.SMALL)) {
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
             }
         }

@@ -1,7 +1,7 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -128,7 +128,7 @@ final class ScriptedSync implements Network {
                 new SyncConfig(sample.genesis(), history, trusted, haltHeight, SyncConfig.TICK, PART_BYTES),
                 SnapshotSample.SCHEME,
                 store,
-                new Restoration(sample::first, new LedgerSnapshots(), staging),
+                new Restoration(sample::first, new ChainSnapshots(), staging),
                 this,
                 peer -> server(peer).configured,
                 sample.genesis().validators().validators().get(0).key()::equals);

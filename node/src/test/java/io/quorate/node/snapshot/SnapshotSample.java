@@ -1,6 +1,8 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.chain.Chain;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -10,7 +12,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.Operation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -75,12 +76,12 @@ final class SnapshotSample {
     /** @param secondEpoch whether the state is of epoch 2; then the test makes its own offers */
     SnapshotSample(Genesis genesis, boolean secondEpoch) {
         this.genesis = genesis;
-        Ledger ledger = Ledger.of(genesis, SCHEME, SCHEME);
+        Chain ledger = Ledger.chain(genesis, SCHEME, SCHEME);
         first = GenesisBlock.of(genesis, ledger);
         store(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
-                .map(number -> new Operation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
+                .map(number -> new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
                 .toList();
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.None;
@@ -91,7 +91,7 @@ class SnapshotServerTest {
         server = new SnapshotServer(
                 new SyncConfig(genesis, SyncConfig.History.KEEP, Optional.empty(), Optional.empty()),
                 store,
-                new LedgerSnapshots(),
+                new ChainSnapshots(),
                 network,
                 peer -> peer.text().startsWith(PEER.text()),
                 () -> cpuNanos += cpuNanosAnAnswer);

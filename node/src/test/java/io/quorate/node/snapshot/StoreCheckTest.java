@@ -3,13 +3,12 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.TreePages;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
@@ -50,7 +49,7 @@ class StoreCheckTest {
     Path directory;
 
     private static StoreCheck.Report check(RocksBlockStore store, Genesis genesis) throws StoreCheck.WrongException {
-        return StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
+        return StoreCheck.run(store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
     }
 
     private NodeConfig stoppedNode() throws Exception {
@@ -60,22 +59,10 @@ class StoreCheckTest {
     private NodeConfig stoppedNode(Duration epoch) throws Exception {
         NodeConfig usual = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
         Genesis dev = usual.genesis();
-        Genesis genesis = new Genesis(
-                dev.chain(),
-                dev.name(),
-                true,
-                dev.time(),
-                dev.scheme(),
-                dev.delta(),
-                dev.blockInterval(),
-                epoch,
-                dev.limits(),
-                dev.members(),
-                dev.staking(),
-                dev.ledger());
+        Genesis genesis = new Genesis(dev.chain(), dev.name(), true, dev.time(), dev.scheme(), dev.delta(), dev.blockInterval(), epoch, dev.limits(), dev.members()).withStaking(dev.staking()).withModules(Ledger.SPECS);
         NodeConfig config = new NodeConfig(
                 genesis,
-                usual.identity(),
+                usual.modules(), usual.identity(),
                 usual.storage(),
                 usual.network(),
                 usual.voting(),
@@ -99,10 +86,10 @@ class StoreCheckTest {
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath());
                 RocksBlockStore store =
-                        RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                        Stores.open(base, genesis, RocksLimits.SMALL)) {
             List<StoreCheck.Progress> told = new ArrayList<>();
             StoreCheck.Report report =
-                    StoreCheck.run(store, genesis, SignatureSchemes.ed25519(), Optional.empty(), told::add);
+                    StoreCheck.run(store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), told::add);
             assertThat(told)
                     .hasSizeGreaterThan(TRANSACTIONS)
                     .last()
@@ -132,7 +119,7 @@ class StoreCheckTest {
         }
         try (BasePath base = BasePath.open(directory.resolve("restored"))) {
             BlockHeader first =
-                    SnapshotFile.restore(file, new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
+                    SnapshotFile.restore(file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
             try (RocksBlockStore store = readOnly(base, genesis)) {
                 assertThat(check(store, genesis).from()).isEqualTo(first.height());
             }
@@ -145,7 +132,7 @@ class StoreCheckTest {
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath())) {
             try (RocksBlockStore store =
-                    RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, new TreePages())) {
+                    Stores.open(base, genesis, RocksLimits.SMALL)) {
                 store.reclaimSpace(); // writes all columns to table files
             }
             List<Path> tables;
@@ -173,13 +160,13 @@ class StoreCheckTest {
     }
 
     private static RocksBlockStore readOnly(BasePath base, Genesis genesis) {
-        return RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, new TreePages());
+        return Stores.openReadOnly(base, genesis, RocksLimits.SMALL);
     }
 
     /** Another value for one of the proven entries. */
     private static StateChanges changed(RocksBlockStore store) {
         try (StateView view = store.snapshot()) {
-            StateEntry entry = view.entries(LedgerSnapshots.PROVEN.from(), LedgerSnapshots.PROVEN.to(), 1)
+            StateEntry entry = view.entries(ChainSnapshots.PROVEN.from(), ChainSnapshots.PROVEN.to(), 1)
                     .get(0);
             return new StateChanges(
                     new TreeMap<StateKey, Optional<byte[]>>(Map.of(entry.key(), Optional.of(new byte[] {7}))));

@@ -66,6 +66,11 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
+    public boolean isFutile(Transaction transaction, BlockTime now) {
+        return application.isFutile(transaction, now);
+    }
+
+    @Override
     public byte[] accusation(Evidence evidence) {
         return application.accusation(evidence);
     }

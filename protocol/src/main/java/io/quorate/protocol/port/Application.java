@@ -57,6 +57,16 @@ public interface Application {
      */
     Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction);
 
+    /**
+     * Whether every validator refuses a transaction, whatever the state, so that its signature is not worth checking.
+     * Thread-safe.
+     *
+     * @param now the clock's time, which may differ from that of blocks by up to a minute
+     */
+    default boolean isFutile(Transaction transaction, BlockTime now) {
+        return false;
+    }
+
     /** Encodes the operation that puts evidence on chain. */
     byte[] accusation(Evidence evidence);
 

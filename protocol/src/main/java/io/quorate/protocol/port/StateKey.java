@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A key of the application's state: 1 to 512 bytes, ordered as unsigned bytes. Immutable. */
+/** A key of the application's state: 1 to 640 bytes, ordered as unsigned bytes. Immutable. */
 public final class StateKey implements Comparable<StateKey> {
     /** Maximum length, in bytes. */
-    public static final int MAX_BYTES = 512;
+    public static final int MAX_BYTES = 640;
 
     private final byte[] bytes;
     /** The cached hash code, as keys are looked up many times; 0 until it is computed, by any thread. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The specification of a chain, as read from its genesis file.
  *
- * @param chain the hash of the file's bytes
+ * @param chain the hash of all other content, in its canonical form
  * @param name the chain's display name
  * @param development whether public development keys and unencrypted keystores are allowed
  * @param time block time of the genesis block
@@ -20,8 +20,8 @@ import java.util.Optional;
  * @param limits maximum size of a block
  * @param members the first validators, in set order
  * @param staking stake of accounts that are not validators, and the penalties
- * @param ledger limits for each sender, and the weights of votes
  * @param restart the chain whose state this one begins with, if any
+ * @param modules the modules that the chain runs, in the order of their upkeep
  */
 public record Genesis(
         ChainId chain,
@@ -35,8 +35,8 @@ public record Genesis(
         BlockLimits limits,
         List<Member> members,
         Staking staking,
-        LedgerTerms ledger,
-        Optional<Restart> restart) {
+        Optional<Restart> restart,
+ List<ModuleSpec> modules) {
 
     /** A validator of genesis. The consensus key signs its votes, the account key its transactions. */
     public record Member(String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake) {}
@@ -53,90 +53,26 @@ public record Genesis(
 
     public Genesis {
         members = List.copyOf(members);
+        modules = List.copyOf(modules);
     }
 
-    /** A chain that inherits no state. */
-    public Genesis(
-            ChainId chain,
-            String name,
-            boolean development,
-            BlockTime time,
-            String scheme,
-            Duration delta,
-            Duration blockInterval,
-            Duration epochDuration,
-            BlockLimits limits,
-            List<Member> members,
-            Staking staking,
-            LedgerTerms ledger) {
-        this(
-                chain,
-                name,
-                development,
-                time,
-                scheme,
-                delta,
-                blockInterval,
-                epochDuration,
-                limits,
-                members,
-                staking,
-                ledger,
-                Optional.empty());
+    /** A new chain with {@link Staking#DEFAULT} and without modules. */
+    public Genesis(ChainId chain, String name, boolean development, BlockTime time, String scheme, Duration delta, Duration blockInterval, Duration epochDuration, BlockLimits limits, List<Member> members) {
+        this(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, Staking.DEFAULT, Optional.empty(), List.of());
     }
 
-    /** A chain with {@link LedgerTerms#DEFAULT}. */
-    public Genesis(
-            ChainId chain,
-            String name,
-            boolean development,
-            BlockTime time,
-            String scheme,
-            Duration delta,
-            Duration blockInterval,
-            Duration epochDuration,
-            BlockLimits limits,
-            List<Member> members,
-            Staking staking) {
-        this(
-                chain,
-                name,
-                development,
-                time,
-                scheme,
-                delta,
-                blockInterval,
-                epochDuration,
-                limits,
-                members,
-                staking,
-                LedgerTerms.DEFAULT);
+    public Genesis withChain(ChainId id) {
+        return new Genesis(id, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, staking, restart, modules);
     }
 
-    /** A chain with {@link Staking#DEFAULT} and {@link LedgerTerms#DEFAULT}. */
-    public Genesis(
-            ChainId chain,
-            String name,
-            boolean development,
-            BlockTime time,
-            String scheme,
-            Duration delta,
-            Duration blockInterval,
-            Duration epochDuration,
-            BlockLimits limits,
-            List<Member> members) {
-        this(
-                chain,
-                name,
-                development,
-                time,
-                scheme,
-                delta,
-                blockInterval,
-                epochDuration,
-                limits,
-                members,
-                Staking.DEFAULT);
+    /** The same with other rules of stake. It keeps the chain id. */
+    public Genesis withStaking(Staking other) {
+        return new Genesis(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, other, restart, modules);
+    }
+
+    /** The same with other modules. It keeps the chain id. */
+    public Genesis withModules(List<ModuleSpec> others) {
+        return new Genesis(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, staking, restart, others);
     }
 
     /**
@@ -145,11 +81,6 @@ public record Genesis(
      * @param last the time of this chain's last block, so that no deadline that has passed comes again
      */
     public Genesis restarted(ChainId id, BlockTime last, List<Member> validators, Restart origin) {
-        // An account with stake weighs what its stake does.
-        List<LedgerTerms.Weight> weights = ledger.weights().stream()
-                .filter(weight -> validators.stream()
-                        .noneMatch(member -> member.accountKey().equals(weight.key())))
-                .toList();
         return new Genesis(
                 id,
                 name,
@@ -167,14 +98,8 @@ public record Genesis(
                         staking.reputation(),
                         staking.age(),
                         List.of()),
-                new LedgerTerms(
-                        ledger.instances(),
-                        ledger.openDecisions(),
-                        ledger.keys(),
-                        ledger.bytes(),
-                        ledger.retention(),
-                        weights),
-                Optional.of(origin));
+                
+                Optional.of(origin), modules);
     }
 
     /** The validator set of the first epoch, in which every member's leader weight is its stake. */

@@ -29,11 +29,12 @@ public sealed interface TransactionResult {
      * One operation failed, and nothing was changed. It holds no sentence, so that wording is no part of consensus.
      *
      * @param operation the index of the operation, from 0
+     * @param module the module that the operation calls; empty if it names none of the chain
      * @param code a stable identifier, such as {@code NOT_OWNER}
      * @param details typed values, encoded by the application
      */
     @SuppressWarnings("ArrayRecordComponent") // copied, and compared by content
-    record Failed(TransactionId transaction, int operation, String code, byte[] details) implements TransactionResult {
+    record Failed(TransactionId transaction, int operation, String module, String code, byte[] details) implements TransactionResult {
         public Failed {
             details = details.clone();
         }
@@ -55,7 +56,7 @@ public sealed interface TransactionResult {
 
         @Override
         public String toString() {
-            return "Failed[transaction=" + transaction + ", operation=" + operation + ", code=" + code + ", details="
+            return "Failed[transaction=" + transaction + ", operation=" + operation + ", module=" + module + ", code=" + code + ", details="
                     + HexFormat.of().formatHex(details) + "]";
         }
     }
@@ -88,13 +89,14 @@ public sealed interface TransactionResult {
             return out.array();
         }
         Failed failed = (Failed) this;
+        byte[] module = failed.module().getBytes(StandardCharsets.UTF_8);
         byte[] code = failed.code().getBytes(StandardCharsets.UTF_8);
         byte[] details = failed.details;
-        return ByteBuffer.allocate(Hash.SIZE + 1 + 3 * Integer.BYTES + code.length + details.length)
+        return ByteBuffer.allocate(Hash.SIZE + 1 + 4 * Integer.BYTES + module.length + code.length + details.length)
                 .put(transaction().hash().toBytes())
                 .put((byte) 1)
                 .putInt(failed.operation())
-                .putInt(code.length)
+                .putInt(module.length).put(module).putInt(code.length)
                 .put(code)
                 .putInt(details.length)
                 .put(details)
@@ -126,8 +128,9 @@ public sealed interface TransactionResult {
             receipt = new Ok(transaction, List.copyOf(results));
         } else if (tag == 1) {
             int operation = integer(in);
+            String module = new String(take(in, integer(in)), StandardCharsets.UTF_8);
             String code = new String(take(in, integer(in)), StandardCharsets.UTF_8);
-            receipt = new Failed(transaction, operation, code, take(in, integer(in)));
+            receipt = new Failed(transaction, operation, module, code, take(in, integer(in)));
         } else {
             throw new IllegalArgumentException("a receipt is tagged 0 or 1, not " + tag);
         }

@@ -97,7 +97,7 @@ class GoldenTest {
             Evidence.of(FINALIZATION, NULLIFICATION).orElseThrow();
     private static final List<TransactionResult> RECEIPTS = List.of(
             new TransactionResult.Ok(TRANSACTION.id(), List.of(new byte[] {1, 2}, new byte[0])),
-            new TransactionResult.Failed(new TransactionId(filled(0x99)), 3, "NOT_OWNER", new byte[] {2}));
+            new TransactionResult.Failed(new TransactionId(filled(0x99)), 3, "kv", "NOT_OWNER", new byte[] {2}));
 
     private static final Receipt ENTRY_RECEIPT = sealed(new Receipt(
             Optional.of(new Receipt.Checkpoint(HEADER, SET)),

@@ -1,9 +1,9 @@
 package io.quorate.simulator.byzantine;
 
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.ledger.Operation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
@@ -60,7 +60,7 @@ final class EvidenceForger implements Adversary {
             Transaction accusation = self.transaction(
                     salt++,
                     newest.block().header().time().plus(LIFETIME),
-                    new Operation.SubmitEvidence(evidence).encode());
+                    new SubmitEvidence(evidence).encode());
             self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(accusation)));
         }
     }

@@ -1,10 +1,13 @@
 package io.quorate.simulator.check;
 
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
@@ -45,27 +48,27 @@ final class VoteCountCheck {
                 for (int part = 0; part < ok.results().size(); part++) {
                     add(
                             transaction.sender(),
-                            Operation.decode(transaction.operations().get(part)),
-                            Result.decode(ok.results().get(part)));
+                            Ledger.operation(transaction.operations().get(part)),
+                            Ledger.result(ok.results().get(part)));
                 }
             }
         }
     }
 
     private void add(PublicKey sender, Operation operation, Result result) {
-        if (operation instanceof Operation.RegisterInstance register) {
+        if (operation instanceof QuorumOperation.RegisterInstance register) {
             PublicKey owner = owners.computeIfAbsent(register.instanceId(), unknown -> sender);
             require(owner.equals(sender), "instance " + register.instanceId() + " has two owners");
-        } else if (operation instanceof Operation.OpenDecision open) {
+        } else if (operation instanceof QuorumOperation.OpenDecision open) {
             require(
                     decisions.put(open.decision(), new Decision()) == null,
                     "decision " + open.decision() + " opens twice");
-        } else if (operation instanceof Operation.CommitBallot commit) {
+        } else if (operation instanceof QuorumOperation.CommitBallot commit) {
             requireOwner(commit.instanceId(), sender);
             require(
                     decision(commit.decision()).commitments.put(commit.instanceId(), commit.commitment()) == null,
                     commit.instanceId() + " commits itself twice on " + commit.decision());
-        } else if (operation instanceof Operation.RevealBallot reveal) {
+        } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
             Hash commitment =
                     Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce());
             require(
@@ -73,13 +76,13 @@ final class VoteCountCheck {
                             .equals(Optional.ofNullable(
                                     decision(reveal.decision()).commitments.get(reveal.instanceId()))),
                     reveal.instanceId() + " reveals on " + reveal.decision() + " what it did not commit itself to");
-            count(sender, reveal.instanceId(), reveal.value(), (Result.Voted) result);
-        } else if (operation instanceof Operation.CastVote cast) {
-            count(sender, cast.instanceId(), cast.value(), (Result.Voted) result);
+            count(sender, reveal.instanceId(), reveal.value(), (QuorumResult.Voted) result);
+        } else if (operation instanceof QuorumOperation.CastVote cast) {
+            count(sender, cast.instanceId(), cast.value(), (QuorumResult.Voted) result);
         }
     }
 
-    private void count(PublicKey sender, String instance, String value, Result.Voted result) {
+    private void count(PublicKey sender, String instance, String value, QuorumResult.Voted result) {
         requireOwner(instance, sender);
         Decision decision = decision(result.decision());
         require(decision.decided.isEmpty(), "a vote on " + result.decision() + " counts, which is decided");

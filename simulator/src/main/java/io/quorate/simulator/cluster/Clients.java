@@ -1,10 +1,12 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.port.Application;
@@ -87,7 +89,7 @@ final class Clients {
         busy = scenario.clientLoad().perSecond() > 0;
         if (busy) {
             for (int i = 0; i < VOTERS; i++) {
-                submit(transaction(voters.get(i), new Operation.RegisterInstance(instance(i))), randomNode());
+                submit(transaction(voters.get(i), new QuorumOperation.RegisterInstance(instance(i))), randomNode());
             }
             scheduleNext();
             storeClients.forEach(StoreClient::start);
@@ -147,7 +149,7 @@ final class Clients {
         // The same voter may vote twice, for different values.
         return transaction(
                 voters.get(voter),
-                new Operation.CastVote(
+                new QuorumOperation.CastVote(
                         instance(voter), topic, random.below(4) == 0 ? "no" : "yes", Optional.of(VOTERS)));
     }
 
@@ -202,7 +204,7 @@ final class Clients {
     }
 
     static Operation put(String key, String value) {
-        return new Operation.PutValue(key, Bytes.ofText(value), Optional.empty());
+        return new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty());
     }
 
     Transaction transaction(Signer sender, Operation operation) {

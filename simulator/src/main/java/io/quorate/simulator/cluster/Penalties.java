@@ -1,8 +1,8 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.staking.Slash;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.types.BlockId;
@@ -35,10 +35,10 @@ final class Penalties {
 
     /** All penalties, latest first. */
     List<Slash> all() {
-        LedgerQueries queries = new LedgerQueries(store.state());
+        ChainQueries queries = new ChainQueries(store.state());
         List<Slash> all = new ArrayList<>();
-        for (long skip = 0; skip < queries.slashCount(); skip += LedgerQueries.MAX_PAGE) {
-            all.addAll(queries.slashes(skip, LedgerQueries.MAX_PAGE));
+        for (long skip = 0; skip < queries.slashCount(); skip += ChainQueries.MAX_PAGE) {
+            all.addAll(queries.slashes(skip, ChainQueries.MAX_PAGE));
         }
         return all;
     }
@@ -67,7 +67,7 @@ final class Penalties {
     /** An invalid proposal of a validator without any stake is not recorded. An equivocation always is. */
     private boolean hasNothing(PublicKey key, Offence offence) {
         return offence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL
-                && new LedgerQueries(store.state())
+                && new ChainQueries(store.state())
                         .validatorOf(key)
                         .filter(account -> account.stake().units() == 0)
                         .isPresent();

@@ -1,6 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.staking.Slash;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.types.Epoch;

@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.ChainQueries;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.ledger.LedgerQueries;
@@ -157,7 +158,7 @@ final class ReplicaObserver implements Observer {
     void checkRoot(Block block) {
         StateKey key = LedgerQueries.valueKey("mark");
         Hash root = block.header().stateRoot();
-        SparseMerkleProof proof = new LedgerQueries(node.store().state()).prove(key);
+        SparseMerkleProof proof = new ChainQueries(node.store().state()).prove(key);
         boolean proven = node.store()
                 .state()
                 .get(key)

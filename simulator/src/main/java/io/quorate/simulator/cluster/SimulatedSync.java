@@ -1,6 +1,6 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.LedgerSnapshots;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryStaging;
@@ -34,7 +34,7 @@ import java.util.Optional;
  * the node asks for. Ticks and parts are smaller than on a real node, so that short runs see timeouts and long transfers.
  */
 final class SimulatedSync {
-    private static final SnapshotLayout LAYOUT = new LedgerSnapshots();
+    private static final SnapshotLayout LAYOUT = new ChainSnapshots();
     private static final int PART_BYTES = 2_048;
     private static final long MIN_TICK_MICROS = 25_000;
     private static final int RETENTION_TICKS = 4;

@@ -1,10 +1,13 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.values.KvFailures;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.ledger.Ledger;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -100,14 +103,14 @@ final class StoreClient {
 
     private static Operation operation(String key, Question question) {
         if (question instanceof Question.Put put) {
-            Optional<Operation.Expected> expected = put.expected() instanceof Expected.Value value
-                    ? Optional.of(new Operation.Expected.Present(bytes(value.value())))
+            Optional<KvOperation.Expected> expected = put.expected() instanceof Expected.Value value
+                    ? Optional.of(new KvOperation.Expected.Present(bytes(value.value())))
                     : put.expected() instanceof Expected.Nothing
-                            ? Optional.of(new Operation.Expected.Absent())
+                            ? Optional.of(new KvOperation.Expected.Absent())
                             : Optional.empty();
-            return new Operation.PutValue(key, bytes(put.value()), expected);
+            return new KvOperation.PutValue(key, bytes(put.value()), expected);
         }
-        return new Operation.DeleteValue(key, Optional.empty());
+        return new KvOperation.DeleteValue(key, Optional.empty());
     }
 
     private static Bytes bytes(String text) {
@@ -137,14 +140,14 @@ final class StoreClient {
 
     private static Told told(TransactionResult receipt) {
         if (receipt instanceof TransactionResult.Ok ok) {
-            Result result = Result.decode(ok.results().get(0));
-            return result instanceof Result.Put put && put.created() ? Told.CREATED : Told.DONE;
+            Result result = Ledger.result(ok.results().get(0));
+            return result instanceof KvResult.Put put && put.created() ? Told.CREATED : Told.DONE;
         }
         String code = ((TransactionResult.Failed) receipt).code();
-        if (code.equals(FailureCode.VALUE_MISMATCH.name())) {
+        if (code.equals(KvFailures.OTHER_VALUE.code())) {
             return Told.MISMATCH;
         }
-        if (code.equals(FailureCode.NO_SUCH_KEY.name())) {
+        if (code.equals(KvFailures.NO_SUCH_KEY.code())) {
             return Told.NOTHING_THERE;
         }
         throw new Violation(Invariant.LINEARIZABLE, "a client of the store was answered " + code);

@@ -1,11 +1,12 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.Operation;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class ValidatorOperators {
                     world.scenario().faulty().stream()
                             .map(ByzantineValidator::node)
                             .filter(this::isJailed)
-                            .forEach(validator -> submit(validator, new Operation.Unjail()));
+                            .forEach(validator -> submit(validator, new StakingOperation.Unjail()));
                     start();
                 }
             });
@@ -50,19 +51,19 @@ final class ValidatorOperators {
     }
 
     private Optional<ValidatorAccount> account(SimulatedNode simulatedNode, int validator) {
-        return new LedgerQueries(simulatedNode.store().state())
+        return new ChainQueries(simulatedNode.store().state())
                 .validator(world.keys().of(validator).account().publicKey().address());
     }
 
     void leave(int validator) {
-        submit(validator, new Operation.Leave());
+        submit(validator, new StakingOperation.Leave());
     }
 
     void join(int validator) {
         Signer signer = world.keys().of(validator).first();
         byte[] statement =
                 KeyProofs.join(chain(), world.keys().of(validator).account().publicKey(), signer.publicKey());
-        submit(validator, new Operation.Join("node-" + validator, signer.publicKey(), signer.sign(statement)));
+        submit(validator, new StakingOperation.Join("node-" + validator, signer.publicKey(), signer.sign(statement)));
     }
 
     void rotate(int validator) {
@@ -70,7 +71,7 @@ final class ValidatorOperators {
         Signer later = world.keys().of(validator).later();
         byte[] statement = KeyProofs.rotation(
                 chain(), world.keys().of(validator).account().publicKey(), old.publicKey(), later.publicKey());
-        submit(validator, new Operation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
+        submit(validator, new StakingOperation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
     }
 
     private ChainId chain() {

@@ -1,10 +1,11 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -62,7 +63,7 @@ final class VotingClients {
         Decision decision = random.pick(decisions);
         int voter = random.below(voters.size());
         if (random.happens(0.05)) {
-            submit(random.below(voters.size()), new Operation.PruneDecision(decision.name()));
+            submit(random.below(voters.size()), new QuorumOperation.PruneDecision(decision.name()));
         } else if (decision.isSecret()) {
             ballot(decision, voter);
         } else {
@@ -79,7 +80,7 @@ final class VotingClients {
         if (decisions.size() > MAX_DECISIONS) {
             decisions.remove(0);
         }
-        submit(random.below(voters.size()), new Operation.OpenDecision(decision.name(), decision.rules()));
+        submit(random.below(voters.size()), new QuorumOperation.OpenDecision(decision.name(), decision.rules()));
     }
 
     private DecisionRules rules() {
@@ -108,7 +109,7 @@ final class VotingClients {
     private void vote(Decision decision, int voter, String value) {
         Optional<Integer> total =
                 random.happens(0.1) ? Optional.of(random.between(1, voters.size())) : Optional.empty();
-        submit(voter, new Operation.CastVote(Clients.instance(voter), decision.name(), value, total));
+        submit(voter, new QuorumOperation.CastVote(Clients.instance(voter), decision.name(), value, total));
     }
 
     /**
@@ -122,12 +123,12 @@ final class VotingClients {
         if (random.happens(0.5)) {
             submit(
                     voter,
-                    new Operation.CommitBallot(
+                    new QuorumOperation.CommitBallot(
                             instance,
                             decision.name(),
                             Commitment.of(world.genesis().chain(), decision.name(), instance, value, nonce)));
         } else {
-            submit(voter, new Operation.RevealBallot(instance, decision.name(), value, nonce));
+            submit(voter, new QuorumOperation.RevealBallot(instance, decision.name(), value, nonce));
         }
     }
 

@@ -94,7 +94,7 @@ final class World implements NodeRoles {
         this.keys = new ValidatorKeys(scenario, signing, accounts);
         Genesis genesis = keys.genesis();
         this.verifier = Verifier.of(genesis, scheme, simulated);
-        this.application = new SharedGenesis(application.apply(Ledger.of(genesis, scheme, simulated)), genesis);
+        this.application = new SharedGenesis(application.apply(Ledger.chain(genesis, scheme, simulated)), genesis);
         this.checker = new Checker(
                 genesis,
                 scenario.nodes(),

@@ -1,7 +1,7 @@
 package io.quorate.simulator.fleet;
 
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -44,7 +44,7 @@ public final class RandomMix {
         FaultBudget budget = new FaultBudget(powers);
         // Without Byzantine validators, the budget is left to nodes that lose their disks.
         List<ByzantineValidator> byzantine = random.happens(0.4) ? List.of() : byzantine(powers, budget);
-        Chain chain = chain();
+        ChainSettings chain = chain();
         return new Scenario(
                 seed,
                 powers,
@@ -93,16 +93,16 @@ public final class RandomMix {
         return characters.stream().distinct().toList();
     }
 
-    private Chain chain() {
+    private ChainSettings chain() {
         return dense
-                ? new Chain(100, random.between(40L, 200L), random.between(300L, 3_000L))
-                : new Chain(
+                ? new ChainSettings(100, random.between(40L, 200L), random.between(300L, 3_000L))
+                : new ChainSettings(
                         250,
                         random.happens(0.5) ? 1_000 : random.between(50L, 1_000L),
                         random.between(1_500L, 20_000L));
     }
 
-    private Delays delays(Chain chain) {
+    private Delays delays(ChainSettings chain) {
         long delta = chain.deltaMillis();
         if (dense && random.happens(0.1)) {
             // consensus.md, Timers: longer than 3 Delta, so that views succeed only after timeouts have grown

@@ -1,6 +1,7 @@
 package io.quorate.simulator.report;
 
-import io.quorate.ledger.Operation;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
@@ -362,7 +363,7 @@ public final class Narrator implements RunObserver {
         List<String> words = new ArrayList<>();
         for (Transaction transaction : block.transactions()) {
             for (byte[] operation : transaction.operations()) {
-                if (words.size() < MAX_VALUES && Operation.decode(operation) instanceof Operation.PutValue put) {
+                if (words.size() < MAX_VALUES && Ledger.operation(operation) instanceof KvOperation.PutValue put) {
                     words.add(put.value().toText());
                 }
             }

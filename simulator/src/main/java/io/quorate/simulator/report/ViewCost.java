@@ -3,7 +3,7 @@ package io.quorate.simulator.report;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.Run;
 import io.quorate.simulator.cluster.RunObserver;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Costs;
@@ -36,7 +36,7 @@ public record ViewCost(double millis, double checks, double bytes) {
                 List.of(),
                 Conditions.healthy(Delays.parse("1ms")),
                 List.of(),
-                new Chain(1_000, 1_000, 3_600_000),
+                new ChainSettings(1_000, 1_000, 3_600_000),
                 new ClientLoad(true, 0),
                 2L * (WARMUP_VIEWS + views));
         Meter meter = new Meter(WARMUP_VIEWS + views);

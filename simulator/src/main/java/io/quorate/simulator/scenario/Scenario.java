@@ -25,7 +25,7 @@ public record Scenario(
         List<ByzantineValidator> faulty,
         Conditions conditions,
         List<Fault> faults,
-        Chain chain,
+        ChainSettings chain,
         ClientLoad clientLoad,
         long views,
         long leastMillis,
@@ -48,7 +48,7 @@ public record Scenario(
             List<ByzantineValidator> faulty,
             Conditions conditions,
             List<Fault> faults,
-            Chain chain,
+            ChainSettings chain,
             ClientLoad clientLoad,
             long views) {
         this(seed, powers, faulty, conditions, faults, chain, clientLoad, views, 0, 0, false);
@@ -185,7 +185,7 @@ public record Scenario(
 
     /** This scenario with validators that sign with another scheme. */
     public Scenario withScheme(String scheme) {
-        Chain signed = new Chain(chain.deltaMillis(), chain.blockIntervalMillis(), chain.epochMillis(), scheme);
+        ChainSettings signed = new ChainSettings(chain.deltaMillis(), chain.blockIntervalMillis(), chain.epochMillis(), scheme);
         return new Scenario(
                 seed,
                 powers,

@@ -69,7 +69,7 @@ public record SimulateOptions(
                 liars(SeededRandom.of(seed, "liars")),
                 new Conditions(delays, loss, duplication, 0),
                 faults,
-                Chain.DEVELOPMENT,
+                ChainSettings.DEVELOPMENT,
                 ClientLoad.LESSON,
                 rounds + 1,
                 faults.stream().mapToLong(SimulateOptions::endMillis).max().orElse(0),

@@ -49,23 +49,13 @@ class CheckerTest {
 
     private static Genesis genesis() {
         SimulatedScheme scheme = new SimulatedScheme(1);
-        return new Genesis(
-                CHAIN,
-                "test",
-                true,
-                new BlockTime(1_000),
-                scheme.id(),
-                Duration.ofMillis(250),
-                Duration.ofSeconds(1),
-                Duration.ofHours(1),
-                new BlockLimits(1 << 20, 1_000),
-                IntStream.rangeClosed(0, LIAR)
+        return new Genesis(CHAIN, "test", true, new BlockTime(1_000), scheme.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofHours(1), new BlockLimits(1 << 20, 1_000), IntStream.rangeClosed(0, LIAR)
                         .mapToObj(i -> new Genesis.Member(
                                 "node " + i,
                                 scheme.named("validator " + i).publicKey(),
                                 scheme.named("account " + i).publicKey(),
                                 new VotingPower(1)))
-                        .toList());
+                        .toList()).withModules(Ledger.SPECS);
     }
 
     private static BlockId id(int of) {

@@ -1,16 +1,18 @@
 package io.quorate.simulator.check;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.protocol.types.Block;
@@ -71,18 +73,18 @@ class VoteCountCheckTest {
     }
 
     private static Operation cast(String instance, String value) {
-        return new Operation.CastVote(instance, "tea", value, Optional.empty());
+        return new QuorumOperation.CastVote(instance, "tea", value, Optional.empty());
     }
 
     private static Result voted(int count, Optional<String> decided) {
         Decision.Status status = decided.isPresent() ? Decision.Status.DECIDED : Decision.Status.OPEN;
-        return new Result.Voted("tea", count, 2, status, decided);
+        return new QuorumResult.Voted("tea", count, 2, status, decided);
     }
 
     @BeforeEach
     void register() {
-        done(ann, new Operation.RegisterInstance("a"), new Result.Registered("a", ann.publicKey(), true));
-        done(ben, new Operation.RegisterInstance("b"), new Result.Registered("b", ben.publicKey(), true));
+        done(ann, new QuorumOperation.RegisterInstance("a"), new QuorumResult.Registered("a", ann.publicKey(), true));
+        done(ben, new QuorumOperation.RegisterInstance("b"), new QuorumResult.Registered("b", ben.publicKey(), true));
     }
 
     @Test
@@ -123,20 +125,20 @@ class VoteCountCheckTest {
     @Test
     void aDecisionThatOpensTwiceIsFound() {
         DecisionRules rules = DecisionRules.ofFirst(2);
-        done(ann, new Operation.OpenDecision("tea", rules), new Result.Opened("tea", 2, 2));
-        assertThatThrownBy(() -> done(ben, new Operation.OpenDecision("tea", rules), new Result.Opened("tea", 2, 2)))
+        done(ann, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2));
+        assertThatThrownBy(() -> done(ben, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2)))
                 .hasMessageContaining("opens twice");
     }
 
     @Test
     void aRevealThatDiffersFromItsCommitmentIsFound() {
         Hash commitment = Commitment.of(CHAIN, "tea", "a", "yes", NONCE);
-        done(ann, new Operation.CommitBallot("a", "tea", commitment), new Result.Committed("tea", 1));
+        done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 1));
         assertThatThrownBy(() ->
-                        done(ann, new Operation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
+                        done(ann, new QuorumOperation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
                 .hasMessageContaining("did not commit itself to");
         assertThatThrownBy(() ->
-                        done(ann, new Operation.CommitBallot("a", "tea", commitment), new Result.Committed("tea", 2)))
+                        done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 2)))
                 .hasMessageContaining("commits itself twice");
     }
 }

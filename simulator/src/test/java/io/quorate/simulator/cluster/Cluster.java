@@ -8,7 +8,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -58,7 +58,7 @@ final class Cluster implements RunObserver {
                 List.of(),
                 new Conditions(Delays.parse(delays), loss, 0, 0),
                 List.of(),
-                new Chain(250, 1_000, epochMillis),
+                new ChainSettings(250, 1_000, epochMillis),
                 new ClientLoad(false, 0),
                 0);
     }

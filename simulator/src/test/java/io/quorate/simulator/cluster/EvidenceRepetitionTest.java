@@ -13,7 +13,7 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -38,7 +38,7 @@ class EvidenceRepetitionTest {
                 List.of(new ByzantineValidator(LIAR, List.of(CharacterKind.SILENT))),
                 Conditions.healthy(Delays.parse("1..5ms")),
                 List.of(),
-                Chain.DEVELOPMENT,
+                ChainSettings.DEVELOPMENT,
                 new ClientLoad(false, 0),
                 0));
         cluster.startAll();

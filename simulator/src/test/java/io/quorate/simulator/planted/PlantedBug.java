@@ -111,7 +111,7 @@ public enum PlantedBug {
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
-            leaveOut("ledger.Ledger", "refuse", "ledger.window.TransactionWindow", "knows")),
+            leaveOut("chain.Chain", "refuse", "chain.window.TransactionWindow", "knows")),
     BODY_UNCHECKED(
             "a body is not compared with its header",
             replace("protocol.ingress.Verifier", "block", "protocol.types.Block", "bodyMatchesHeader", "yesOfItself")),
@@ -158,22 +158,22 @@ public enum PlantedBug {
             advise("protocol.evidence.EvidencePool", "due", PlantedAdvice.None.class)),
     PENALTIES_NOT_RECORDED(
             "a penalty is taken and not recorded",
-            advise("ledger.validators.SlashRecords", "add", PlantedAdvice.Skip.class)),
+            advise("chain.slashing.SlashRecords", "add", PlantedAdvice.Skip.class)),
     PUNISHED_AND_NOT_JAILED(
             "who is punished stays in the set",
-            advise("ledger.validators.ValidatorAccount", "jailedIn", PlantedAdvice.Unchanged.class)),
+            advise("chain.staking.ValidatorAccount", "jailedIn", PlantedAdvice.Unchanged.class)),
     PUNISHED_AGAIN(
             "a fault that is punished is punished again",
-            advise("ledger.EvidenceRules", "isPunished", PlantedAdvice.No.class)),
+            advise("chain.slashing.EvidenceRules", "isPunished", PlantedAdvice.No.class)),
     ANOTHER_PUNISHED(
             "not who is guilty is punished, but the next of the set",
-            advise("ledger.EvidenceRules$Punishment", "slash", PlantedAdvice.Another.class)),
+            advise("chain.slashing.EvidenceRules$Punishment", "slash", PlantedAdvice.Another.class)),
     COMPARES_NOTHING(
             "a value is set whatever was expected to be there",
-            advise("ledger.ValueRules", "matches", PlantedAdvice.Yes.class)),
+            advise("ledger.values.KvModule", "matches", PlantedAdvice.Yes.class)),
     VOTES_COUNT_AGAIN(
             "a second vote of an instance counts",
-            leaveOut("ledger.VoteRules", "checkOpened", "java.util.OptionalInt", "isPresent")),
+            advise("ledger.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have told it what it signed",
             advise("protocol.replica.StartupGuard", "isToldEnough", PlantedAdvice.Yes.class)),

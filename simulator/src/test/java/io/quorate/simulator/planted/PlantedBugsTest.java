@@ -11,7 +11,7 @@ import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -135,7 +135,7 @@ class PlantedBugsTest {
                         List.of(new ByzantineValidator(1, List.of(CharacterKind.STALE_PARENT))),
                         Conditions.healthy(Delays.parse("1..40ms")),
                         List.of(),
-                        new Chain(100, 60, 100_000),
+                        new ChainSettings(100, 60, 100_000),
                         new ClientLoad(false, 40),
                         60));
     }
@@ -152,7 +152,7 @@ class PlantedBugsTest {
                         List.of(),
                         Conditions.healthy(Delays.LAN),
                         List.of(new Fault.Pruning(0, 6, 20, List.of(), false), new Fault.SnapshotJoin(1_000, 3, 10)),
-                        new Chain(100, 50, 100_000),
+                        new ChainSettings(100, 50, 100_000),
                         new ClientLoad(false, 5),
                         60));
     }
@@ -171,7 +171,7 @@ class PlantedBugsTest {
                         List.of(
                                 new Fault.Partition(100, 3_000, List.of(0, 0, 1, 1), false),
                                 new Fault.Burst(200, 0, 6_000)),
-                        new Chain(250, 1_000, 100_000),
+                        new ChainSettings(250, 1_000, 100_000),
                         new ClientLoad(false, 5),
                         10));
     }
@@ -217,7 +217,7 @@ class PlantedBugsTest {
                 List.of(),
                 Conditions.healthy(Delays.parse("1..20ms")),
                 List.of(faults),
-                new Chain(100, 60, 100_000),
+                new ChainSettings(100, 60, 100_000),
                 new ClientLoad(false, 20),
                 100);
     }

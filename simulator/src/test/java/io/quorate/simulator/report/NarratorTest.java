@@ -17,7 +17,7 @@ import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.report.RoundSummary.Suspect;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.Chain;
+import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -41,7 +41,7 @@ class NarratorTest {
                 List.of(new ByzantineValidator(1, List.of(CharacterKind.DOUBLE_NOTARIZE))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
-                new Chain(250, 200, 3_000),
+                new ChainSettings(250, 200, 3_000),
                 ClientLoad.LESSON,
                 ROUNDS);
     }
@@ -118,7 +118,7 @@ class NarratorTest {
                         new ByzantineValidator(5, List.of(CharacterKind.EQUIVOCATE))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
-                new Chain(250, 200, 3_000),
+                new ChainSettings(250, 200, 3_000),
                 ClientLoad.LESSON,
                 20);
         List<RoundSummary> summaries = new ArrayList<>();
@@ -137,7 +137,7 @@ class NarratorTest {
                 List.of(new ByzantineValidator(1, List.of(CharacterKind.OVER_LIMIT))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
-                new Chain(250, 200, 3_000),
+                new ChainSettings(250, 200, 3_000),
                 ClientLoad.LESSON,
                 12);
         Narrator narrator = new Narrator(liar, 12, roundSummary -> {});

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.RpcJson;
@@ -57,7 +58,7 @@ final class Subscription {
     }
 
     private byte[] notification(long height, int index, ObjectNode event) {
-        ObjectNode notification = RpcJson.object().put("jsonrpc", "2.0").put("method", METHOD);
+        ObjectNode notification = Json.object().put("jsonrpc", "2.0").put("method", METHOD);
         ObjectNode params = notification
                 .putObject("params")
                 .put("subscription", id)

@@ -1,17 +1,17 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;

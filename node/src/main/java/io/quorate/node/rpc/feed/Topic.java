@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.api.json.Json;
+import io.quorate.chain.slashing.EvidenceRules;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.ledger.Failure;
 import io.quorate.ledger.Ledger;
-import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Signers;
@@ -34,7 +34,7 @@ sealed interface Topic {
         @Override
         public List<ObjectNode> of(FinalBlock block) {
             BlockHeader header = block.block().header();
-            return List.of(RpcJson.object()
+            return List.of(Json.object()
                     .put("id", block.block().id().toString())
                     .put("parentId", header.parent().toString())
                     .put("epoch", header.epoch().number())
@@ -56,7 +56,7 @@ sealed interface Topic {
         public List<ObjectNode> of(FinalBlock block) {
             return block.finalization()
                     .map(certificate -> {
-                        ObjectNode told = RpcJson.object()
+                        ObjectNode told = Json.object()
                                 .put("id", block.block().id().toString())
                                 .put("epoch", certificate.round().epoch().number())
                                 .put("view", certificate.view().number());
@@ -114,7 +114,7 @@ sealed interface Topic {
         @Override
         public List<ObjectNode> of(FinalBlock block) {
             return block.events().stream()
-                    .filter(event -> event.name().equals(Ledger.VALIDATOR_SLASHED))
+                    .filter(event -> event.name().equals(EvidenceRules.VALIDATOR_SLASHED))
                     .map(event -> told(event, NUMBERS))
                     .toList();
         }
@@ -134,7 +134,7 @@ sealed interface Topic {
             for (int i = 0; i < transactions.size(); i++) {
                 Transaction transaction = transactions.get(i);
                 if (transaction.sender().toHex().equals(sender)) {
-                    ObjectNode one = RpcJson.object()
+                    ObjectNode one = Json.object()
                             .put("txId", transaction.id().toString())
                             .put("place", i);
                     if (i < block.receipts().size()) {
@@ -150,14 +150,14 @@ sealed interface Topic {
             told.put("ok", receipt instanceof TransactionResult.Ok);
             if (receipt instanceof TransactionResult.Failed failed) {
                 told.put("operation", failed.operation())
-                        .put("code", failed.code())
-                        .put("message", Failure.messageOf(failed));
+                        .put("module", failed.module()).put("code", failed.code())
+                        .put("message", Ledger.SCHEMAS.message(failed));
             }
         }
     }
 
     private static ObjectNode told(Event event, Set<String> numbers) {
-        ObjectNode told = RpcJson.object().put("name", event.name());
+        ObjectNode told = Json.object().put("name", event.name());
         event.fields().forEach((field, value) -> {
             // The key "name" is taken by the event's own name, so the validator's name gets another.
             String name = field.equals("name") ? "validator" : field;

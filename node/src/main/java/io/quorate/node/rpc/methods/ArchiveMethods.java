@@ -1,12 +1,12 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;

@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcError;
-import io.quorate.node.rpc.RpcJson;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 
@@ -18,6 +18,6 @@ record AsOf(
     /** Names this snapshot in an error. That something is not found means little on a stale node, so the message says so. */
     RpcError addTo(RpcError error) {
         String message = error.message() + (stale ? " (stale read, as of block " + height + ")" : "");
-        return new RpcError(error.code(), message, error.data()).with("asOf", RpcJson.of(this));
+        return new RpcError(error.code(), message, error.data()).with("asOf", Json.of(this));
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.Operation;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 
@@ -14,6 +14,6 @@ final class CommonFields {
 
     /** Checks the instance alone, so that the error of an invalid operation names the right parameter. */
     static void checkInstance(String instance) throws RpcException {
-        var unused = Arguments.valid("instanceId", () -> new Operation.RegisterInstance(instance));
+        var unused = Arguments.valid("instanceId", () -> new QuorumOperation.RegisterInstance(instance));
     }
 }

@@ -3,10 +3,10 @@ package io.quorate.node.rpc.methods;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.node.observe.RecentViews.LastVote;
 import io.quorate.node.observe.WaitingText;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
@@ -193,11 +193,11 @@ final class ConsensusMethods {
         ReplicaSnapshot snapshot = node.consensus();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
-            return validators(snapshot, new LedgerQueries(state));
+            return validators(snapshot, new ChainQueries(state));
         }
     }
 
-    private Validators validators(ReplicaSnapshot snapshot, LedgerQueries queries) {
+    private Validators validators(ReplicaSnapshot snapshot, ChainQueries queries) {
         ValidatorSet set = snapshot.epoch().set();
         Map<PublicKey, Epoch> changes = queries.pendingChanges();
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
@@ -219,7 +219,7 @@ final class ConsensusMethods {
                                                 .epoch()
                                                 .equals(snapshot.epoch().epoch()))))
                         .toList(),
-                queries.validators(0, LedgerQueries.MAX_PAGE).stream()
+                queries.validators(0, ChainQueries.MAX_PAGE).stream()
                         .filter(account -> key(account).flatMap(set::indexOf).isEmpty())
                         .map(account -> new OtherAccount(key(account), Stake.of(Optional.of(account), changes)))
                         .toList());
@@ -228,7 +228,7 @@ final class ConsensusMethods {
     private ValidatorLine line(
             ValidatorSet set,
             ValidatorIndex index,
-            LedgerQueries queries,
+            ChainQueries queries,
             Map<PublicKey, Epoch> changes,
             Optional<LastVote> lastVote) {
         Validator validator = set.get(index);

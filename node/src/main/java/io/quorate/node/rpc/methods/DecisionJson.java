@@ -1,20 +1,20 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionSummary;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.decisions.Ballot;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.ledger.ballots.Ballot;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Opening;
 import io.quorate.ledger.decisions.Rules;
-import io.quorate.ledger.decisions.SealedBallot;
-import io.quorate.node.rpc.Doc;
-import io.quorate.node.rpc.RpcJson;
-import io.quorate.node.rpc.Values;
+import io.quorate.ledger.ballots.SealedBallot;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -55,7 +55,7 @@ public record DecisionJson(
      * which are separate entries.
      */
     public static ObjectNode record(Decision decision, BlockTime time) {
-        return RpcJson.of(new Entry(
+        return Json.of(new Entry(
                 Opened.of(
                         decision.topic(),
                         decision.status(time),

@@ -1,26 +1,27 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.state.Bytes;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Commitment;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
@@ -120,8 +121,8 @@ final class DecisionMethods {
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
         String topic = opening.decision();
-        var unused = Arguments.valid("decision", () -> new Operation.PruneDecision(topic));
-        Operation operation = Arguments.valid("instances", () -> new Operation.OpenDecision(topic, rules));
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
+        Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
         return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
@@ -178,7 +179,7 @@ final class DecisionMethods {
             throws RpcException {
         CommonFields.checkInstance(instanceId);
         Operation operation =
-                Arguments.valid("decision", () -> new Operation.CommitBallot(instanceId, decision, commitment));
+                Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instanceId, decision, commitment));
         return calls.send(calls.prepare(instanceId, operation), done -> done)
                 .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
@@ -205,9 +206,9 @@ final class DecisionMethods {
             throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         CommonFields.checkInstance(instanceId);
-        var unused = Arguments.valid("decision", () -> new Operation.PruneDecision(decision));
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(decision));
         Operation operation =
-                Arguments.valid("value", () -> new Operation.RevealBallot(instanceId, decision, value, nonce));
+                Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instanceId, decision, value, nonce));
         gate.check(decision);
         return calls.send(calls.prepare(instanceId, operation), done -> done)
                 .thenCompose(sent -> changed(decision, sent, call.caller()));

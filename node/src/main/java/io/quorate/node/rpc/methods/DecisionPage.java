@@ -1,10 +1,11 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Json;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcJson;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.DecisionJson.CommitJson;
 import io.quorate.node.rpc.methods.DecisionJson.ElectorJson;
 import io.quorate.node.rpc.methods.DecisionJson.TallyJson;
@@ -91,6 +92,6 @@ record DecisionPage(
     }
 
     private static int length(Record line) {
-        return RpcJson.write(RpcJson.of(line)).length;
+        return RpcJson.write(Json.of(line)).length;
     }
 }

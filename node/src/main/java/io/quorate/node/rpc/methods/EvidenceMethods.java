@@ -1,14 +1,14 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.staking.Slash;
-import io.quorate.chain.state.Bytes;
+import io.quorate.chain.slashing.Slash;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.RecordedEvidence;
-import io.quorate.node.rpc.Doc;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.slashing.RecordedEvidence;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
@@ -73,8 +73,8 @@ final class EvidenceMethods {
     Faults evidence(
             @Doc("the first penalty to list, newest first") @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
                     int offset,
-            @Doc("how many penalties to list, at most " + LedgerQueries.MAX_PAGE)
-                    @Values(min = 0, max = LedgerQueries.MAX_PAGE, fallback = "" + LedgerQueries.MAX_PAGE)
+            @Doc("how many penalties to list, at most " + ChainQueries.MAX_PAGE)
+                    @Values(min = 0, max = ChainQueries.MAX_PAGE, fallback = "" + ChainQueries.MAX_PAGE)
                     int limit,
             @Doc("whether to return the evidence of penalties, which is read from their blocks")
                     @Values(fallback = "false")
@@ -82,7 +82,7 @@ final class EvidenceMethods {
         ReplicaSnapshot now = node.consensus();
         // consistency.md, Diagnostics
         try (StateSnapshot state = node.blocks().snapshot()) {
-            LedgerQueries queries = new LedgerQueries(state);
+            ChainQueries queries = new ChainQueries(state);
             return new Faults(
                     now.evidence().stream()
                             .map(evidence -> pending(now, evidence))

@@ -2,16 +2,16 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.chain.staking.Grant;
 import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -71,7 +71,7 @@ final class GrantMethods {
             @Doc("the grant's id: 16 bytes") @Values(min = Grant.ID_BYTES, max = Grant.ID_BYTES) Bytes id,
             ReadOptions options,
             Arguments call) {
-        return reads.read(options, call.caller(), (state, asOf) -> describe(id, new LedgerQueries(state), asOf));
+        return reads.read(options, call.caller(), (state, asOf) -> describe(id, new ChainQueries(state), asOf));
     }
 
     /** The validators of the block after this one. */
@@ -85,7 +85,7 @@ final class GrantMethods {
                 .set();
     }
 
-    private GrantState describe(Bytes id, LedgerQueries queries, AsOf asOf) throws RpcException {
+    private GrantState describe(Bytes id, ChainQueries queries, AsOf asOf) throws RpcException {
         ValidatorSet set = setAfter(asOf.height());
         Grant grant = queries.grant(id)
                 .orElseThrow(() -> RpcException.notFound("no validator has signed a grant with the id " + id));

@@ -2,7 +2,7 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.ValidatorNames;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.Doc;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.protocol.types.Height;
 
 /** The parameters that every read of the state has (consistency.md, Reads). */

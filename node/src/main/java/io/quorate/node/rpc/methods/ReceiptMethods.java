@@ -1,24 +1,24 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.chain.state.Bytes;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.TransactionWindow;
-import io.quorate.client.LedgerEntries;
-import io.quorate.client.ReceiptJson;
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
-import io.quorate.ledger.LedgerQueries;
+import io.quorate.chain.ChainQueries;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.RpcJson;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.BlockStore.Location;
@@ -57,7 +57,7 @@ final class ReceiptMethods {
 
     /** The form that {@link ReceiptJson} writes. */
     private record ReceiptForm(
-            @Doc("quorate-receipt-2") String format,
+            @Doc("quorate-receipt-1") String format,
             @Doc("the claim, with its Merkle proof") ObjectNode claim,
 
             @Doc("headers from the claim's block to the parent of the certified one")
@@ -121,7 +121,7 @@ final class ReceiptMethods {
                 throw busy();
             }
             try {
-                return RpcJson.parse(ReceiptJson.tree(receipt.of(state, asOf)), ReceiptForm.class);
+                return Json.parse(ReceiptJson.tree(receipt.of(state, asOf)), ReceiptForm.class);
             } finally {
                 permits.release();
             }
@@ -173,11 +173,11 @@ final class ReceiptMethods {
 
     private static Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
             throws RpcException {
-        Absence absence = new LedgerQueries(state).absence(id, expiry);
+        Absence absence = new ChainQueries(state).absence(id, expiry);
         if (!(absence instanceof Absence.Shown shown)) {
             throw notShown(id, absence);
         }
-        Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", LedgerQueries.executedKey(), state);
+        Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", ChainQueries.executedKey(), state);
         return new Receipt.Unexecuted(id, expiry, executed, shown.gaps());
     }
 
@@ -201,7 +201,7 @@ final class ReceiptMethods {
     }
 
     private static Receipt.Entry entry(String kind, String name, StateKey key, StateSnapshot state) {
-        return new Receipt.Entry(kind, name, state.get(key), new LedgerQueries(state).prove(key));
+        return new Receipt.Entry(kind, name, state.get(key), new ChainQueries(state).prove(key));
     }
 
     private StateKey key(String kind, String name) throws RpcException {
@@ -256,7 +256,7 @@ final class ReceiptMethods {
                     .header(state.height())
                     .orElseThrow(() -> new IllegalStateException("the block of the newest state is missing"));
             Optional<byte[]> entry = state.get(stateKey);
-            SparseMerkleProof proof = new LedgerQueries(state).prove(stateKey);
+            SparseMerkleProof proof = new ChainQueries(state).prove(stateKey);
             return new KeyProof(
                     key,
                     header.height(),
@@ -267,7 +267,7 @@ final class ReceiptMethods {
                     entry,
                     proof.siblings(),
                     proof.other()
-                            .map(leaf -> RpcJson.object()
+                            .map(leaf -> Json.object()
                                     .put("keyHash", leaf.keyHash().toHex())
                                     .put("valueHash", leaf.valueHash().toHex())),
                     asOf);

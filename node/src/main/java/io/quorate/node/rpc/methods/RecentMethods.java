@@ -1,9 +1,9 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.node.observe.RecentViews;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;

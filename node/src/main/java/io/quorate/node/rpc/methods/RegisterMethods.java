@@ -1,21 +1,21 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.InstanceView;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -56,7 +56,7 @@ final class RegisterMethods {
                 throw RpcError.of(
                                 ErrorCode.TRANSACTION_REFUSED,
                                 "instance \"" + instanceId + "\" is registered by a key that this node does not have")
-                        .with("code", FailureCode.INSTANCE_TAKEN.name())
+                        .with("code", QuorumFailures.INSTANCE_TAKEN.code())
                         .asException();
             }
             // The registration is confirmed only once its block is durable.
@@ -72,12 +72,12 @@ final class RegisterMethods {
         }
         Signer signer = key.orElseThrow(
                 () -> RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node holds as many instance keys as it may")
-                        .with("code", FailureCode.TOO_MANY_INSTANCES.name())
+                        .with("code", QuorumFailures.TOO_MANY_INSTANCES.code())
                         .asException());
         return calls.send(
                 signer,
-                new Operation.RegisterInstance(instanceId),
+                new QuorumOperation.RegisterInstance(instanceId),
                 done -> new Registered(
-                        true, ((Result.Registered) done.result()).publicKey(), done.height(), done.id()));
+                        true, ((QuorumResult.Registered) done.result()).publicKey(), done.height(), done.id()));
     }
 }

@@ -1,9 +1,12 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.client.Quoted;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.store.TableReader;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.node.rpc.ErrorCode;
@@ -31,11 +34,11 @@ final class RevealGate {
         for (byte[] bytes : transaction.operations()) {
             Operation operation;
             try {
-                operation = Operation.decode(bytes);
+                operation = Ledger.operation(bytes);
             } catch (IllegalArgumentException e) {
                 continue; // the ledger will refuse it with a better message
             }
-            if (operation instanceof Operation.RevealBallot reveal) {
+            if (operation instanceof QuorumOperation.RevealBallot reveal) {
                 check(reveal.decision());
             }
         }
@@ -49,14 +52,14 @@ final class RevealGate {
      */
     void check(String decision) throws RpcException {
         BlockTime now = node.consensus().head().time();
-        Optional<Decision> known = Decisions.find(node.blocks().state(), decision);
+        Optional<Decision> known = Decisions.find(new TableReader(node.blocks().state()), decision);
         if (known.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
                             "no decision " + Quoted.of(decision) + " in this node's final state, as of block "
                                     + node.consensus().head().height() + ": nothing was sent, as commits may still be"
                                     + " taken")
-                    .with("code", FailureCode.NO_SUCH_DECISION.name())
+                    .with("code", QuorumFailures.NO_SUCH_DECISION.code())
                     .asException();
         }
         if (known.get().rules().ballot() instanceof BallotRule.Secret secret

@@ -1,13 +1,14 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.module.FailureReason;
+import io.quorate.chain.staking.StakingFailures;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.FailureCode;
-import io.quorate.ledger.KeyProofs;
-import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.Operation;
-import io.quorate.node.rpc.Doc;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.ChainQueries;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -40,28 +41,28 @@ final class RotationMethods {
     @RpcFunction(value = "node.rotateKey", signed = true)
     @Doc("Replaces the key of this node's validator from the next epoch on. The node makes the new key and keeps it.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {
-        ValidatorAccount.Keys keys = new LedgerQueries(node.blocks().state())
+        ValidatorAccount.Keys keys = new ChainQueries(node.blocks().state())
                 .validator(account.publicKey().address())
                 .flatMap(ValidatorAccount::keys)
-                .orElseThrow(() -> refused(FailureCode.NOT_A_VALIDATOR, "this node's account is no validator's"));
+                .orElseThrow(() -> refused(StakingFailures.NOT_A_VALIDATOR, "this node's account is no validator's"));
         if (keys.next().isPresent()) {
-            throw refused(FailureCode.CHANGE_PENDING, "the key is being replaced already, when the epoch ends");
+            throw refused(StakingFailures.ROTATION_PENDING, "the key is being replaced already, when the epoch ends");
         }
         Signer old = node.votingKeys().held().stream()
                 .filter(key -> key.publicKey().equals(keys.current()))
                 .findFirst()
                 .orElseThrow(() -> refused(
-                        FailureCode.NOT_A_VALIDATOR,
+                        StakingFailures.NOT_A_VALIDATOR,
                         "this node does not vote with the validator's key " + keys.current()));
         // Stored and held before the chain learns of it, so that no vote is missed.
         Signer next = node.votingKeys()
                 .next()
-                .orElseThrow(() -> refused(FailureCode.INVALID_KEY, "everybody knows the development keys: they stay"));
+                .orElseThrow(() -> refused(StakingFailures.INVALID_KEY, "everybody knows the development keys: they stay"));
         byte[] statement =
                 KeyProofs.rotation(node.genesis().chain(), account.publicKey(), old.publicKey(), next.publicKey());
         return calls.send(
                 account,
-                new Operation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement)),
+                new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement)),
                 done -> new Rotated(next.publicKey(), epochAfter(done.height()), done.height(), done.id()));
     }
 
@@ -69,9 +70,9 @@ final class RotationMethods {
         return node.blocks().header(height).orElseThrow().epoch().next();
     }
 
-    private static RpcException refused(FailureCode code, String reason) {
+    private static RpcException refused(FailureReason failure, String reason) {
         return RpcError.of(ErrorCode.TRANSACTION_REFUSED, reason)
-                .with("code", code.name())
+                .with("code", failure.code())
                 .asException();
     }
 }

@@ -1,12 +1,12 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.chain.Chain;
+import io.quorate.ledger.quorum.QuorumFailures;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Failure;
-import io.quorate.ledger.FailureCode;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.LedgerQueries;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
@@ -37,7 +37,7 @@ final class SignedCalls {
     static final String OPEN_CIRCUIT = "the node could not carry the last calls: try again within 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
-    private static final Set<String> CLIENT_FAULTS = Set.of(Ledger.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
+    private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
 
     private final NodeService node;
     private final InstanceKeys keys;
@@ -100,7 +100,7 @@ final class SignedCalls {
                                         + " where it was registered, or sign the transaction yourself"
                                 : "instance \"" + instance
                                         + "\" is not registered: do that first (system.register, or quorate register)")
-                .with("code", (elsewhere ? FailureCode.NOT_OWNER : FailureCode.NOT_REGISTERED).name())
+                .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
                 .asException();
     }
 
@@ -215,13 +215,13 @@ final class SignedCalls {
         }
         Height height = done.transaction().height();
         if (done.transaction().receipt() instanceof TransactionResult.Failed failed) {
-            return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, Failure.messageOf(failed))
+            return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, Ledger.SCHEMAS.message(failed))
                     .with("code", failed.code())
                     .with("txId", id.toString())
                     .with("height", height.number()));
         }
         TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().receipt();
-        return new Executed(Result.decode(ok.results().get(0)), height, id);
+        return new Executed(Ledger.result(ok.results().get(0)), height, id);
     }
 
     /** The answer of a call with one operation. */

@@ -1,19 +1,19 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.client.Quoted;
+import io.quorate.api.text.Quoted;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.InstanceView;
-import io.quorate.ledger.accounts.Summary;
+import io.quorate.ledger.Summary;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
-import io.quorate.node.rpc.QuotedName;
+import io.quorate.api.text.QuotedName;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;

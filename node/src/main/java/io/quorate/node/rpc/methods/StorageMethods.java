@@ -2,12 +2,12 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.NodeService.Removal;

@@ -1,17 +1,17 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.state.Bytes;
-import io.quorate.ledger.Failure;
+import io.quorate.chain.Chain;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.TransactionLookup.Finding;
 import io.quorate.node.rpc.methods.TransactionLookup.Status;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
@@ -41,7 +41,7 @@ final class TransactionMethods {
     private static final String EXPIRY = "the transaction's expiry; without it, the status may be UNKNOWN";
 
     /** The mempool refuses with these codes also a transaction that has executed. */
-    private static final Set<String> MAYBE_EXECUTED = Set.of(Ledger.ALREADY_KNOWN, Ledger.EXPIRED);
+    private static final Set<String> MAYBE_EXECUTED = Set.of(Chain.ALREADY_KNOWN, Chain.EXPIRED);
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
@@ -76,7 +76,9 @@ final class TransactionMethods {
             @Doc("if it failed: index of the failed operation, from 0")
             Optional<Integer> operation,
 
-            @Doc("the ledger's code") Optional<String> code,
+            @Doc("the module of that operation; empty if the chain has none of its name") Optional<String> module,
+
+            @Doc("the module's code") Optional<String> code,
 
             @Doc("the case of the code and its values, encoded")
             Optional<byte[]> details,
@@ -86,7 +88,7 @@ final class TransactionMethods {
             if (receipt instanceof TransactionResult.Ok ok) {
                 return new ReceiptView(
                         true,
-                        Optional.of(ok.results()),
+                        Optional.of(ok.results()), Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
@@ -97,9 +99,9 @@ final class TransactionMethods {
                     false,
                     Optional.empty(),
                     Optional.of(failed.operation()),
-                    Optional.of(failed.code()),
+                    Optional.of(failed.module()), Optional.of(failed.code()),
                     Optional.of(failed.details()),
-                    Optional.of(Failure.messageOf(failed)));
+                    Optional.of(Ledger.SCHEMAS.message(failed)));
         }
     }
 

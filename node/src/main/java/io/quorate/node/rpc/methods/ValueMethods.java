@@ -1,20 +1,21 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.state.Bytes;
-import io.quorate.client.Quoted;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.api.text.Quoted;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.ValueView;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.ByteBuffer;
@@ -84,11 +85,11 @@ final class ValueMethods {
             throws RpcException {
         Bytes bytes = Bytes.of(value.getBytes(StandardCharsets.UTF_8));
         // Checks one parameter at a time, so that the error names the right one.
-        var unused = Arguments.valid("key", () -> new Operation.DeleteValue(key, Optional.empty()));
-        Operation operation = Arguments.valid("value", () -> new Operation.PutValue(key, bytes, Optional.empty()));
+        var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(key, Optional.empty()));
+        Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(key, bytes, Optional.empty()));
         return calls.send(
                 account,
                 operation,
-                done -> new Written(key, ((Result.Put) done.result()).created(), done.height(), done.id()));
+                done -> new Written(key, ((KvResult.Put) done.result()).created(), done.height(), done.id()));
     }
 }

@@ -1,18 +1,19 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.Result;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.decisions.Rules;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.node.rpc.Doc;
+import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.node.rpc.Values;
+import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.SignedCalls.CircuitOpen;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.node.rpc.methods.SignedCalls.Failed;
@@ -79,17 +80,17 @@ final class VoteMethods {
             @Doc("why the vote was not cast") Optional<String> reason) {
         static Voted of(Outcome outcome) {
             Optional<Executed> done = outcome instanceof Executed executed ? Optional.of(executed) : Optional.empty();
-            Optional<Result.Voted> vote = done.map(executed -> (Result.Voted) executed.result());
+            Optional<QuorumResult.Voted> vote = done.map(executed -> (QuorumResult.Voted) executed.result());
             Optional<String> reason = outcome instanceof Failed failed
                     ? Optional.of(failed.error().message())
                     : Optional.of(SignedCalls.OPEN_CIRCUIT).filter(text -> done.isEmpty());
             return new Voted(
                     done.isPresent(),
-                    vote.filter(Result.Voted::quorumReached).isPresent(),
-                    vote.flatMap(Result.Voted::finalDecision),
-                    vote.flatMap(Result.Voted::closedWithoutResult).map(Enum::name),
-                    vote.map(Result.Voted::voteCount).orElse(0),
-                    vote.map(Result.Voted::quorum),
+                    vote.filter(QuorumResult.Voted::quorumReached).isPresent(),
+                    vote.flatMap(QuorumResult.Voted::finalDecision),
+                    vote.flatMap(QuorumResult.Voted::closedWithoutResult).map(Enum::name),
+                    vote.map(QuorumResult.Voted::voteCount).orElse(0),
+                    vote.map(QuorumResult.Voted::quorum),
                     done.map(Executed::height),
                     done.map(Executed::id),
                     reason);
@@ -149,10 +150,10 @@ final class VoteMethods {
     private Prepared prepare(Ballot ballot) throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
         CommonFields.checkInstance(ballot.instanceId());
-        var unused = Arguments.valid("decision", () -> new Operation.PruneDecision(ballot.decision()));
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(ballot.decision()));
         Operation operation = Arguments.valid(
                 "value",
-                () -> new Operation.CastVote(
+                () -> new QuorumOperation.CastVote(
                         ballot.instanceId(), ballot.decision(), ballot.value(), ballot.totalInstances()));
         return calls.prepare(ballot.instanceId(), operation);
     }

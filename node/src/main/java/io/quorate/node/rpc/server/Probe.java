@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.server;
 
+import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.node.http.HttpAnswer;
@@ -35,7 +36,7 @@ final class Probe {
 
     private static Answers answers(NodeService node, Optional<String> reason) {
         HttpResponseStatus status = reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
-        ObjectNode report = RpcJson.object().put("healthy", reason.isEmpty());
+        ObjectNode report = Json.object().put("healthy", reason.isEmpty());
         HttpAnswer brief = HttpAnswer.json(status, RpcJson.write(report));
         reason.ifPresent(why -> report.put("reason", why));
         report.put("chain", node.genesis().name())

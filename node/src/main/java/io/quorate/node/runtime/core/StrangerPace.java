@@ -1,5 +1,6 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.ledger.Ledger;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Transaction;
@@ -104,6 +105,6 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
         return transaction.size()
                 + OPERATION_BYTES * transaction.operations().size()
                 + ELECTOR_BYTES * Ledger.electors(transaction)
-                + (Ledger.accuses(transaction) ? ACCUSATION_BYTES : 0);
+                + (SubmitEvidence.isAloneIn(transaction) ? ACCUSATION_BYTES : 0);
     }
 }

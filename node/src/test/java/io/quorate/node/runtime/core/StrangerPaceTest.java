@@ -1,5 +1,7 @@
 package io.quorate.node.runtime.core;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -7,9 +9,8 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.Operation;
-import io.quorate.ledger.decisions.BallotRule;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
@@ -124,7 +125,7 @@ class StrangerPaceTest {
     void eachListedElectorCostsAsMuchAsItsEntryInTheState() {
         Electorate thousand = new Electorate.Listed(
                 IntStream.range(0, 1_000).mapToObj(Integer::toString).toList());
-        Operation open = new Operation.OpenDecision(
+        Operation open = new QuorumOperation.OpenDecision(
                 "d", new DecisionRules(thousand, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()));
 
         assertThat(pace.price(List.of(transaction(1, open.encode())))).isGreaterThan(64_000);
@@ -133,7 +134,7 @@ class StrangerPaceTest {
     @Test
     void asManyAccusationsAsABlockTakesCostASecond() {
         Transaction accusation = transaction(1, new byte[] {10});
-        assertThat(Ledger.accuses(accusation)).isTrue();
+        assertThat(SubmitEvidence.isAloneIn(accusation)).isTrue();
         assertThat(Application.MAX_ACCUSATIONS * StrangerPace.price(accusation)).isGreaterThan(StrangerPace.RATE);
     }
 

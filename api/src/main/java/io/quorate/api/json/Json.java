@@ -1,0 +1,106 @@
+package io.quorate.api.json;
+
+import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import java.io.IOException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.List;
+import java.util.Map;
+import io.quorate.api.text.Nearest;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.QuotedName;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.quorate.api.text.Syntax;
+/** Converts between JSON and records whose components have the annotation {@link Doc}. Thread-safe. */
+public final class Json {
+    private static final int MAX_PROBLEMS = 20;
+
+    /** A mapper takes a tenth of a second to start, and a command that only builds a tree needs none. */
+    private static final class Lazy {
+        static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder().maxNestingDepth(100).maxNumberLength(64).build()))
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
+    }
+
+    private Json() {}
+
+    public static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    public static ArrayNode array() {
+        return JsonNodeFactory.instance.arrayNode();
+    }
+
+    public static ObjectNode of(Record record) {
+        return (ObjectNode) JsonForm.of(record.getClass()).writer().apply(record);
+    }
+
+    /**
+     * Parses one document, whose length the caller has bounded. An empty one gives a missing node.
+     *
+     * @throws IllegalArgumentException with the position, if it is malformed or has a key twice
+     */
+    public static JsonNode read(byte[] document) {
+        try {
+            return UntrustedJson.read(Lazy.MAPPER, document);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("invalid JSON: " + Syntax.problem(e), e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("invalid JSON: it is not UTF-8", e);
+        }
+    }
+
+    /**
+     * Binds an object strictly.
+     *
+     * @throws IllegalArgumentException with the path of each key that is unknown, missing, mistyped or out of range
+     */
+    public static <T extends Record> T parse(JsonNode json, Class<T> type) {
+        return bind(json, type, true);
+    }
+
+    /** Like {@link #parse}, but ignores unknown keys: a newer node may answer with more. */
+    public static <T extends Record> T parseAnswer(JsonNode json, Class<T> type) {
+        return bind(json, type, false);
+    }
+
+    private static <T> T bind(JsonNode json, Class<T> type, boolean strict) {
+        JsonForm form = JsonForm.of(type);
+        List<String> problems = new ArrayList<>();
+        check("", json, form.schema(), strict, problems);
+        if (!problems.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", problems));
+        }
+        return type.cast(form.reader().apply(json));
+    }
+
+    private static void check(String path, JsonNode value, JsonSchema schema, boolean strict, List<String> problems) {
+        if (problems.size() >= MAX_PROBLEMS) {
+            return;
+        }
+        if (schema instanceof JsonSchema.Structure structure && value.isObject()) {
+            String prefix = path.isEmpty() ? "" : path + ".";
+            List<String> names = structure.members().stream().map(Parameter::name).toList();
+            value.propertyStream().map(Map.Entry::getKey).filter(key -> strict && !names.contains(key)).limit(MAX_PROBLEMS)
+                    .forEach(key -> problems.add(prefix + QuotedName.shown(key) + ": unknown key; " + Nearest.hint(key, names)));
+            for (Parameter member : structure.members()) {
+                if (value.has(member.name())) {
+                    check(prefix + member.name(), value.get(member.name()), member.jsonSchema(), strict, problems);
+                } else if (member.required()) {
+                    problems.add(prefix + member.name() + ": is missing");
+                }
+            }
+        } else if (schema instanceof JsonSchema.Items list && value.isArray() && value.size() >= list.min() && value.size() <= list.max()) {
+            for (int i = 0; i < value.size(); i++) {
+                check(path + "[" + i + "]", value.get(i), list.item(), strict, problems);
+            }
+        } else {
+            schema.problem(value).ifPresent(problem -> problems.add((path.isEmpty() ? "it " : path + ": ") + problem));
+        }
+    }
+}

@@ -1,0 +1,270 @@
+package io.quorate.api.json;
+
+import io.quorate.api.text.QuotedName;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The type of a JSON value. It produces the JSON schema for the documentation and validates received values. Immutable. */
+public sealed interface JsonSchema {
+    /** Default maximum length of a string, in Unicode code points. */
+    int MAX_TEXT = 65_536;
+
+    /** Bytes in hexadecimal, upper or lower case. */
+    JsonSchema HEX = new Digits(0, Integer.MAX_VALUE);
+
+    /** True or false. */
+    JsonSchema FLAG = new Plain("boolean");
+
+    /** An array of anything. */
+    JsonSchema ARRAY = new Plain("array");
+
+    /** An object with any members. */
+    JsonSchema OBJECT = new Plain("object");
+
+    /** A 32-byte hash or key. */
+    JsonSchema HASH = new Digits(32, 32);
+
+    /** The JSON schema. */
+    ObjectNode toSchema();
+
+    /** Why a value is invalid, as text to put after its name; empty if it is valid. */
+    Optional<String> problem(JsonNode value);
+
+    /** A string. */
+    record Text(int min, int max) implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "string");
+            if (min > 0) {
+                schema.put("minLength", min);
+            }
+            return max < MAX_TEXT ? schema.put("maxLength", max) : schema;
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            if (!value.isTextual()) {
+                return Optional.of("must be a string");
+            }
+            String text = value.textValue();
+            int characters = text.codePointCount(0, text.length());
+            if (characters > max) {
+                return Optional.of("has at most " + max + " characters");
+            }
+            if (characters < min) {
+                return Optional.of("has at least " + min + " characters");
+            }
+            // A lone surrogate has no UTF-8 encoding, so the node would sign another text than the client sent.
+            return StandardCharsets.UTF_8.newEncoder().canEncode(text)
+                    ? Optional.empty()
+                    : Optional.of("is not well-formed Unicode");
+        }
+    }
+
+    /** An integer. */
+    record Whole(long min, long max) implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "integer");
+            if (min > Long.MIN_VALUE) {
+                schema.put("minimum", min);
+            }
+            return max < Long.MAX_VALUE ? schema.put("maximum", max) : schema;
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            if (!value.isIntegralNumber() || !value.canConvertToLong()) {
+                return Optional.of("must be a whole number");
+            }
+            long number = value.longValue();
+            if (number >= min && number <= max) {
+                return Optional.empty();
+            }
+            return Optional.of(max == Long.MAX_VALUE ? "is at least " + min : "is from " + min + " to " + max);
+        }
+    }
+
+    /** Bytes in hexadecimal. */
+    record Digits(int minBytes, int maxBytes) implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "string").put("pattern", "^([0-9a-fA-F]{2})*$");
+            if (minBytes > 0) {
+                schema.put("minLength", 2L * minBytes);
+            }
+            return maxBytes < Integer.MAX_VALUE ? schema.put("maxLength", 2L * maxBytes) : schema;
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            String text = value.isTextual() ? value.textValue() : "0";
+            if (text.length() % 2 != 0 || !isHex(text)) {
+                return Optional.of("must be a string of hexadecimal digits, two a byte, without 0x");
+            }
+            int bytes = text.length() / 2;
+            if (bytes >= minBytes && bytes <= maxBytes) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    minBytes == maxBytes
+                            ? "has " + 2 * minBytes + " hexadecimal digits, not " + text.length()
+                            : "has " + minBytes + " to " + maxBytes + " bytes, not " + bytes);
+        }
+
+        // A loop rather than a regular expression, since it runs for each received transaction.
+        private static boolean isHex(String text) {
+            for (int i = 0; i < text.length(); i++) {
+                if (!HexFormat.isHexDigit(text.charAt(i))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** One of some strings. */
+    record Choice(List<String> words) implements JsonSchema {
+        /** Copies the list. */
+        public Choice {
+            words = List.copyOf(words);
+        }
+
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "string");
+            ArrayNode known = schema.putArray("enum");
+            words.forEach(known::add);
+            return schema;
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            return value.isTextual() && words.contains(value.textValue())
+                    ? Optional.empty()
+                    : Optional.of("is one of "
+                            + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
+        }
+    }
+
+    /** An array. */
+    record Items(JsonSchema item, int min, int max) implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "array");
+            schema.set("items", item.toSchema());
+            if (min > 0) {
+                schema.put("minItems", min);
+            }
+            return max < Integer.MAX_VALUE ? schema.put("maxItems", max) : schema;
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            if (!value.isArray()) {
+                return Optional.of("must be an array");
+            }
+            if (value.size() < min || value.size() > max) {
+                return Optional.of("has " + min + " to " + max + " items, not " + value.size());
+            }
+            for (int i = 0; i < value.size(); i++) {
+                Optional<String> problem = item.problem(value.get(i));
+                if (problem.isPresent()) {
+                    int at = i;
+                    return problem.map(words -> "[" + at + "] " + words);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** An object with declared members and no others. */
+    record Structure(List<Parameter> members) implements JsonSchema {
+        /** Copies the list. */
+        public Structure {
+            members = List.copyOf(members);
+        }
+
+        @Override
+        public ObjectNode toSchema() {
+            ObjectNode schema = Json.object().put("type", "object");
+            ObjectNode properties = schema.putObject("properties");
+            ArrayNode required = Json.array();
+            for (Parameter member : members) {
+                properties.set(member.name(), member.jsonSchema().toSchema().put("description", member.description()));
+                if (member.required()) {
+                    required.add(member.name());
+                }
+            }
+            if (!required.isEmpty()) {
+                schema.set("required", required);
+            }
+            return schema.put("additionalProperties", false);
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            if (!value.isObject()) {
+                return Optional.of("must be an object");
+            }
+            for (var field : value.properties()) {
+                if (members.stream().noneMatch(member -> member.name().equals(field.getKey()))) {
+                    return Optional.of("has no member \"" + QuotedName.shown(field.getKey()) + "\": it takes "
+                            + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
+                }
+            }
+            for (Parameter member : members) {
+                JsonNode found = value.path(member.name());
+                boolean absent = found.isMissingNode() || (found.isNull() && !member.required());
+                if (absent && member.required()) {
+                    return Optional.of("lacks \"" + member.name() + "\"");
+                }
+                Optional<String> problem =
+                        absent ? Optional.empty() : member.jsonSchema().problem(found);
+                if (problem.isPresent()) {
+                    return problem.map(words -> "." + member.name() + " " + words);
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Any value of one JSON type. */
+    record Plain(String type) implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            return Json.object().put("type", type);
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            boolean fits = switch (type) {
+                case "boolean" -> value.isBoolean();
+                case "array" -> value.isArray();
+                default -> value.isObject();
+            };
+            return fits
+                    ? Optional.empty()
+                    : Optional.of("must be " + (type.equals("boolean") ? "true or false" : "an " + type));
+        }
+    }
+
+    /** Any JSON value. */
+    record Anything() implements JsonSchema {
+        @Override
+        public ObjectNode toSchema() {
+            return Json.object();
+        }
+
+        @Override
+        public Optional<String> problem(JsonNode value) {
+            return Optional.empty();
+        }
+    }
+}

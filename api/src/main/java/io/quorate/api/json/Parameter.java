@@ -1,0 +1,40 @@
+package io.quorate.api.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.Optional;
+
+/**
+ * A parameter of a method, or a member of an object.
+ *
+ * @param jsonSchema type of its values
+ * @param required whether it is always present
+ * @param fallback text that describes the default value; empty if there is none
+ */
+public record Parameter(String name, JsonSchema jsonSchema, boolean required, Optional<String> fallback, String description) {
+    /** The default value; empty if there is none, or it is described in words. */
+    public Optional<JsonNode> defaultValue() {
+        return jsonSchema instanceof JsonSchema.Whole
+                ? fallback.filter(text -> text.matches("-?[0-9]{1,18}"))
+                        .map(number -> LongNode.valueOf(Long.parseLong(number)))
+                : fallback.map(TextNode::valueOf);
+    }
+
+    /** The OpenRPC content descriptor. */
+    public ObjectNode toDescriptor() {
+        ObjectNode schema = jsonSchema.toSchema();
+        if (jsonSchema instanceof JsonSchema.Whole) {
+            defaultValue().ifPresent(value -> schema.set("default", value));
+        }
+        ObjectNode descriptor = Json.object()
+                .put("name", name)
+                .put(
+                        "description",
+                        description + fallback.map(text -> "; default: " + text).orElse(""))
+                .put("required", required);
+        descriptor.set("schema", schema);
+        return descriptor;
+    }
+}

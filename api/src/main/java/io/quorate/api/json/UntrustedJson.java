@@ -1,0 +1,42 @@
+package io.quorate.api.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Parses JSON that anybody may have written. By default Jackson keeps the member names of all documents in one table,
+ * and a document with colliding names damages that table for all later ones. So no names are kept here. Thread-safe.
+ */
+public final class UntrustedJson {
+    private UntrustedJson() {}
+
+    /** A factory for the mapper of {@link #read}. It refuses duplicate members. */
+    public static JsonFactory factory(StreamReadConstraints limits) {
+        return JsonFactory.builder()
+                .streamReadConstraints(limits)
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .build();
+    }
+
+    /**
+     * Parses one document; an empty one gives a missing node.
+     *
+     * @throws com.fasterxml.jackson.core.JsonProcessingException if it is malformed or exceeds a limit
+     * @throws IOException of another kind if it is not UTF-8
+     */
+    public static JsonNode read(ObjectMapper mapper, byte[] document) throws IOException {
+        // Jackson's parser of bytes does not work without the table.
+        String text = new String(document, StandardCharsets.UTF_8);
+        if (text.indexOf('\uFFFD') >= 0) {
+            var unused = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(document)); // throws if malformed
+        }
+        return mapper.readTree(text);
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.api.module;
+
+import io.quorate.chain.Chain;
+import java.util.ArrayList;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.chain.module.ChainModule;
+import java.util.stream.Collectors;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.crypto.hash.Hash;
+import java.util.HashMap;
+import io.quorate.ledger.Ledger;
+import java.util.List;
+import java.util.Map;
+import io.quorate.chain.ModuleErrors;
+import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.chain.SchemaCodec;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+/** A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable. */
+public final class LoadedChain {
+    private final Genesis genesis;
+    private final List<ChainModule<?, ?, ?, ?>> modules;
+    private final BlockStore.Commit genesisBlock;
+
+    private LoadedChain(Genesis genesis, List<ChainModule<?, ?, ?, ?>> modules) {
+        this.genesis = genesis;
+        this.modules = modules;
+        SignatureScheme votes = SignatureSchemes.byId(genesis.scheme()).orElseThrow();
+        try {
+            this.genesisBlock = GenesisBlock.of(genesis, create(votes, ModuleErrors.IGNORE));
+        } catch (LinkageError e) {
+            throw new IllegalArgumentException("a module failed to initialize: " + ModuleJar.explain(e), e);
+        }
+    }
+
+    /** A chain of built-in modules only, as {@link #of(Genesis, List)}. */
+    public static LoadedChain of(Genesis genesis) {
+        return of(genesis, List.of());
+    }
+
+    /**
+     * Loads and initializes the modules. A jar whose hash genesis does not name is never run.
+     *
+     * @throws IllegalArgumentException with one line for the operator, if a module is missing or rejects its settings
+     */
+    public static LoadedChain of(Genesis genesis, List<ModuleJar> jars) {
+        List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>(Ledger.MODULES);
+        Map<ModuleJar, List<ChainModule<?, ?, ?, ?>>> loaded = new HashMap<>();
+        for (ModuleSpec spec : genesis.modules()) {
+            spec.jar().ifPresent(named -> {
+                ModuleJar jar = jars.stream().filter(each -> each.hash().equals(named.hash())).findFirst().orElseThrow(() -> missing(genesis, spec, named.hash(), jars));
+                modules.add(loaded.computeIfAbsent(jar, ModuleJar::load).stream()
+                        .filter(module -> SchemaCodec.describes(named.schema(), module.schema()))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("the schema of module " + spec.name() + " in genesis differs from that in " + jar.file() + ": do not use this genesis file")));
+            });
+        }
+        return new LoadedChain(genesis, modules);
+    }
+
+    private static IllegalArgumentException missing(Genesis genesis, ModuleSpec spec, Hash hash, List<ModuleJar> jars) {
+        return new IllegalArgumentException("chain " + genesis.name() + " needs module " + spec.name() + " version " + spec.version()
+                + ": pass the jar with SHA-256 " + hash + " with --module"
+                + jars.stream().map(jar -> "; " + jar.file() + " has " + jar.hash()).collect(Collectors.joining()));
+    }
+
+    public Genesis genesis() {
+        return genesis;
+    }
+
+    /** The block at height 0, with its state. */
+    public BlockStore.Commit genesisBlock() {
+        return genesisBlock;
+    }
+
+    /** The same code for a chain that was restarted from this one. */
+    public LoadedChain restartedAs(Genesis successor) {
+        return new LoadedChain(successor, modules);
+    }
+
+    /**
+     * Creates the chain.
+     *
+     * @param votes the scheme that genesis names, which the caller may have instrumented
+     */
+    public Chain create(SignatureScheme votes, ModuleErrors errors) {
+        return new Chain(genesis, modules, votes, SignatureSchemes.ed25519(), errors);
+    }
+}

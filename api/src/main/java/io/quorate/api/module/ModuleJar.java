@@ -1,0 +1,96 @@
+package io.quorate.api.module;
+
+import java.util.ArrayList;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
+import io.quorate.crypto.hash.Hash;
+import java.io.IOException;
+import java.util.List;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.quorate.chain.SchemaCodec;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.file.SmallFile;
+import java.io.ByteArrayInputStream;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+
+/** A jar of modules, read into memory. None of its code runs before {@link #load}. Immutable. */
+public final class ModuleJar {
+    private static final int MAX_BYTES = 64 << 20;
+
+    private final Path file;
+    private final byte[] bytes;
+    private final Hash hash;
+
+    private ModuleJar(Path file, byte[] bytes) {
+        this.file = file;
+        this.bytes = bytes;
+        this.hash = Sha256.hash(bytes);
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws IOException if it cannot be read, or is longer than 64 MiB
+     */
+    public static ModuleJar read(Path file) throws IOException {
+        return new ModuleJar(file, SmallFile.read(file, MAX_BYTES));
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /** SHA-256 of the file. */
+    public Hash hash() {
+        return hash;
+    }
+
+    /** A copy of the file's content. */
+    public byte[] toBytes() {
+        return bytes.clone();
+    }
+
+    /**
+     * Creates the jar's modules by {@link ServiceLoader}, in a new class loader. They run without a sandbox.
+     *
+     * @throws IllegalArgumentException with one line for the operator, if there is none or one cannot be created
+     */
+    public List<ChainModule<?, ?, ?, ?>> load() {
+        List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>();
+        try {
+            for (ChainModule<?, ?, ?, ?> module : ServiceLoader.load(ChainModule.class, new JarLoader(bytes))) {
+                Objects.requireNonNull(module.schema(), "schema() returned null");
+                modules.add(module);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot load " + file + ": " + e.getMessage(), e);
+        } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
+            throw new IllegalArgumentException("cannot load " + file + ": " + explain(e), e);
+        }
+        if (modules.isEmpty()) {
+            throw new IllegalArgumentException(file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
+        }
+        return modules;
+    }
+
+    /** The entry of genesis for one of its modules, with the default settings. */
+    public ModuleSpec spec(ModuleSchema<?, ?, ?, ?> schema) {
+        return new ModuleSpec(schema.name(), schema.version(), Encoding.embed(schema.settings()), Optional.of(new ModuleSpec.Jar(hash, SchemaCodec.encode(schema))));
+    }
+
+    static String explain(Throwable failure) {
+        Throwable cause = failure.getCause();
+        if (failure instanceof UnsupportedClassVersionError) {
+            return "it was built for a newer Java: compile it with --release 17";
+        }
+        if (failure instanceof ClassNotFoundException) {
+            return "the class " + failure.getMessage() + " is missing: put the module's libraries into its jar";
+        }
+        return cause != null ? explain(cause) : failure.toString().replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.api.module;
+
+import io.quorate.chain.proto.ChainProto;
+import java.util.stream.Collectors;
+import com.google.protobuf.Descriptors.Descriptor;
+import io.quorate.chain.module.Encoding;
+import java.util.HexFormat;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorate.api.json.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
+import io.quorate.chain.ModuleSchemas;
+import java.util.Optional;
+import io.quorate.api.text.QuotedName;
+import io.quorate.chain.module.Result;
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.util.JsonFormat;
+
+/** Protobuf's standard JSON mapping: names in lowerCamelCase, 64-bit numbers as strings, bytes in Base64. Thread-safe. */
+public final class ProtoJson {
+    private ProtoJson() {}
+
+    /**
+     * Reads a message of the prototype's type.
+     *
+     * @throws IllegalArgumentException with a printable reason, if the JSON does not fit the type
+     */
+    public static Message parse(Message prototype, JsonNode json) {
+        Message.Builder builder = prototype.newBuilderForType();
+        try {
+            JsonFormat.parser().merge(json.toString(), builder);
+            return builder.build();
+        } catch (InvalidProtocolBufferException | RuntimeException e) {
+            String reason = String.valueOf(e.getMessage()).replaceAll("[^\\x20-\\x7e]", "?");
+            throw new IllegalArgumentException(
+                    reason.substring(0, Math.min(reason.length(), 200)) + "; expected " + outline(prototype.getDescriptorForType(), 2), e);
+        }
+    }
+
+    /** Writes a message with its default values. One that has no JSON form, such as an unknown {@code Any}, becomes hex. */
+    public static JsonNode of(Message message) {
+        try {
+            String text = JsonFormat.printer().alwaysPrintFieldsWithNoPresence().sortingMapKeys().print(message);
+            return Json.read(text.getBytes(StandardCharsets.UTF_8));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
+        }
+    }
+
+    /** Writes an encoded message; empty if it is not of the prototype's type. */
+    public static Optional<JsonNode> of(Message prototype, byte[] encoded) {
+        try {
+            return Optional.of(of(Encoding.decode(prototype, encoded)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Writes the result of an operation; in hex if it cannot be decoded. */
+    public static JsonNode ofResult(ModuleSchemas schemas, byte[] result) {
+        Optional<JsonNode> json;
+        try {
+            ChainProto.OperationResult envelope = Result.envelope(result);
+            json = schemas.find(envelope.getModule()).flatMap(schema -> of(schema.result(), envelope.getResult().toByteArray()));
+        } catch (IllegalArgumentException e) {
+            json = Optional.empty();
+        }
+        return json.orElseGet(() -> TextNode.valueOf(HexFormat.of().formatHex(result)));
+    }
+
+    /** The names of a type's fields, such as <code>{put: {key, value}, delete: {key}}</code>. */
+    private static String outline(Descriptor type, int depth) {
+        return type.getFields().stream()
+                .map(field -> QuotedName.shown(field.getJsonName()) + (depth > 1 && field.getJavaType() == JavaType.MESSAGE && !field.isRepeated() ? ": " + outline(field.getMessageType(), depth - 1) : ""))
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+}

@@ -1,0 +1,113 @@
+package io.quorate.api.receipt;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.json.UntrustedJson;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.protocol.types.Receipt;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Reads and writes receipts as JSON. Each receipt has exactly one accepted form: an indent of two spaces, members in a
+ * fixed order, lower-case hexadecimal digits and one line feed at the end, as {@code jq .} prints it.
+ */
+public final class ReceiptJson {
+    /** Maximum length of the JSON, in bytes. */
+    public static final int MAX_BYTES = 16 * 1024 * 1024;
+
+    /**
+     * Maximum number of JSON tokens, above that of any receipt. Limits memory, since each token takes at least about 50
+     * bytes.
+     */
+    public static final int MAX_TOKENS = 1 << 20;
+
+    private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                    .maxDocumentLength(MAX_BYTES)
+                    .maxNestingDepth(16)
+                    .maxStringLength(2 * Receipt.MAX_CONTENT_BYTES)
+                    .maxNameLength(64)
+                    .maxNumberLength(20)
+                    .maxTokenCount(MAX_TOKENS)
+                    .build()))
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private static final ObjectWriter WRITER = MAPPER.writer(printer());
+
+    private ReceiptJson() {}
+
+    private static DefaultPrettyPrinter printer() {
+        DefaultIndenter indent = new DefaultIndenter("  ", "\n");
+        return new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                        .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                        .withObjectEmptySeparator("")
+                        .withArrayEmptySeparator(""))
+                .withObjectIndenter(indent)
+                .withArrayIndenter(indent);
+    }
+
+    public static byte[] write(Receipt receipt) {
+        try {
+            return WRITER.writeValueAsString(tree(receipt)).concat("\n").getBytes(StandardCharsets.UTF_8);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException("cannot write a JSON tree", e);
+        }
+    }
+
+    /** Converts a receipt to a JSON object that can be embedded in a larger one. */
+    public static ObjectNode tree(Receipt receipt) {
+        return Json.of(ReceiptTree.of(receipt));
+    }
+
+    /**
+     * Reads a receipt. Checks only the format; the receipt is not verified.
+     *
+     * @throws IllegalArgumentException with a reason, if the bytes are not exactly the form that {@link #write}
+     *     produces
+     */
+    public static Receipt read(byte[] bytes) {
+        if (bytes.length > MAX_BYTES) {
+            throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
+        }
+        Receipt receipt = of(parse(bytes));
+        if (!Arrays.equals(write(receipt), bytes)) {
+            throw new IllegalArgumentException("it is not written in the one form that receipts have");
+        }
+        return receipt;
+    }
+
+    private static JsonNode parse(byte[] bytes) {
+        try {
+            return UntrustedJson.read(MAPPER, bytes);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("it is not JSON: " + firstLine(e.getOriginalMessage()), e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("it is not JSON in UTF-8", e);
+        }
+    }
+
+    private static String firstLine(String message) {
+        String line = message.lines().findFirst().orElse("");
+        return line.substring(0, Math.min(line.length(), 200)).replaceAll("[^\\x20-\\x7e]", "?");
+    }
+
+    /**
+     * Reads a receipt that is part of a larger JSON document, in any formatting.
+     *
+     * @throws IllegalArgumentException with a reason, if the node is not a receipt
+     */
+    public static Receipt of(JsonNode node) {
+        return Json.parse(node, ReceiptTree.class).toReceipt();
+    }
+}

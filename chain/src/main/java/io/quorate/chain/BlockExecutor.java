@@ -1,0 +1,95 @@
+package io.quorate.chain;
+
+import java.util.ArrayList;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.chain.staking.EpochEnd;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Execution;
+import java.util.List;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.staking.Production;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.chain.slashing.SlashRecords;
+import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.chain.work.WorkMeter;
+/**
+ * Executes one block under its work limit: see ledger.md, Work. Proposers and validators take the same steps, and no step
+ * depends on a later transaction. So a block that ends before the first transaction that does not fit is valid.
+ *
+ * <p>Upkeep has limits of its own. It is metered, but never makes a block invalid.
+ */
+final class BlockExecutor {
+    private final Overlay state;
+    private final Router router;
+    private final BlockContext block;
+    private final List<Transaction> included = new ArrayList<>();
+    private final List<TransactionResult> results = new ArrayList<>();
+    private final List<Event> events = new ArrayList<>();
+    private long totalWork;
+
+    /** The part of the work that counts against the limit. */
+    private long limitedWork;
+
+    private boolean hasEvidence;
+
+    /** Begins the block with its upkeep. */
+    BlockExecutor(ReadableState parent, Router router, BlockContext block) {
+        this.state = new Overlay(parent);
+        this.router = router;
+        this.block = block;
+        Scope own = new Scope(state, WorkMeter.unlimited());
+        PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));
+        Production.count(own.state(), block.epoch(), block.proposer());
+        close(own, true);
+        for (ModuleHost<?, ?, ?, ?> host : router.hosts()) {
+            Scope scope = new Scope(state);
+            close(scope, host.beginBlock(scope, block));
+        }
+    }
+
+    /** Executes a transaction and includes it, if it fits; otherwise changes nothing. The first one always fits. */
+    boolean tryInclude(Transaction transaction) {
+        boolean evidence = SubmitEvidence.isAloneIn(transaction);
+        // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.
+        Scope scope = evidence ? new Scope(state, WorkMeter.unlimited()) : new Scope(state);
+        TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block);
+        if (evidence && !hasEvidence) {
+            // Two certificates of a large set exceed the limit by themselves.
+            hasEvidence = true;
+        } else if (scope.meter().used() > Chain.MAX_BLOCK_WORK - limitedWork) {
+            return false;
+        } else {
+            limitedWork += scope.meter().used();
+        }
+        close(scope, result instanceof TransactionResult.Ok);
+        results.add(result);
+        included.add(transaction);
+        return true;
+    }
+
+    /** Ends the block after the included transactions. Call it once. */
+    Execution finish(Staking staking) {
+        Scope scope = new Scope(state, WorkMeter.unlimited());
+        TransactionWindow.advance(scope.state(), block.time(), included);
+        ValidatorSet next = block.lastOfEpoch() ? new EpochEnd(scope.state(), block, staking, scope.events()).run() : block.validators();
+        scope.events().forEach(scope.meter()::charge);
+        close(scope, true);
+        return new Execution(StateTree.update(state), new StateChanges(state.changes()), results, events, next, totalWork);
+    }
+
+    private void close(Scope scope, boolean apply) {
+        totalWork += scope.meter().used();
+        if (apply) {
+            scope.state().applyTo(state);
+            events.addAll(scope.events());
+        }
+    }
+}

@@ -1,0 +1,294 @@
+package io.quorate.chain;
+
+import io.quorate.protocol.port.Application;
+import java.util.ArrayList;
+import io.quorate.protocol.types.BlockTime;
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.proto.ChainProto;
+import io.quorate.chain.staking.ChainRules;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import com.google.protobuf.Message;
+import io.quorate.chain.module.Operation;
+import java.util.Optional;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.Price;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.chain.module.RejectedException;
+import java.util.Set;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.chain.staking.StakingRules;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.protocol.ingress.Verifier;
+/**
+ * Executes blocks: replay protection, staking and slashing, and the calls of the modules that genesis names. Stateless and
+ * thread-safe: all data is in the states passed to it.
+ */
+public final class Chain implements Application {
+    /** Maximum number of modules. Each may add the work of a transaction to a block, as upkeep. */
+    public static final int MAX_MODULES = 16;
+
+    /** Refusal: a query cannot be decoded, or its module finds it malformed. */
+    public static final String MALFORMED_QUERY = "MALFORMED_QUERY";
+
+    /** Refusal: the block's time is after the transaction's expiry. */
+    public static final String EXPIRED = "EXPIRED";
+
+    /** Refusal: the expiry lies more than an hour after the block's time. */
+    public static final String EXPIRY_TOO_FAR = "EXPIRY_TOO_FAR";
+
+    /** Refusal: a transaction with this id was executed before, or is in the block twice. */
+    public static final String ALREADY_KNOWN = "ALREADY_KNOWN";
+
+    /** Refusal: a block has more than {@link Application#MAX_ACCUSATIONS} transactions with evidence. */
+    public static final String TOO_MANY_ACCUSATIONS = "TOO_MANY_ACCUSATIONS";
+
+
+
+    /** Refusal: the transactions of a block exceed its work limit. */
+    public static final String BLOCK_WORK_EXCEEDED = "BLOCK_WORK_EXCEEDED";
+
+    /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
+    public static final String TOO_LONG = "TOO_LONG";
+
+
+
+
+
+
+
+
+
+
+    /** How much the clocks of nodes may differ from the time of blocks. */
+    private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
+
+    /**
+     * Maximum work of the transactions of a block, in the units of {@link Price}. The limits in the header do not bound
+     * it: a vote of 20 bytes may rewrite a decision of 4 KiB, and return its value.
+     */
+    public static final long MAX_BLOCK_WORK = 200_000_000;
+
+    /** Maximum work of a transaction. It is below a block's, so that every transaction can begin any block. */
+    public static final long MAX_TRANSACTION_WORK = MAX_BLOCK_WORK / 4;
+
+    private final ChainRules rules;
+    private final Router router;
+
+    /** The outcome of a query. */
+    public sealed interface Answer {
+        record Found(Message message) implements Answer {}
+
+        record Refused(Refusal refusal) implements Answer {}
+    }
+
+    /**
+     * The chain of a genesis.
+     *
+     * @param modules the loaded modules, of which it runs those that genesis names, in the versions that it names
+     * @param votes the scheme of consensus votes
+     * @param transactions the scheme of transactions
+     * @throws IllegalArgumentException if a module is missing, has a reserved name or code, or its settings are malformed
+     */
+    public Chain(Genesis genesis, List<? extends ChainModule<?, ?, ?, ?>> modules, SignatureScheme votes, SignatureScheme transactions, ModuleErrors errors) {
+        this.rules = new ChainRules(genesis.chain(), genesis.restart().map(Genesis.Restart::chain), genesis.staking(), votes, Verifier.of(genesis, votes, transactions));
+        this.router = new Router(rules, genesis.modules(), modules, errors);
+    }
+
+    /** The schemas of the modules that this chain runs. */
+    public ModuleSchemas schemas() {
+        return ModuleSchemas.of(router.hosts().stream().map(ModuleHost::schema).toList());
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws IllegalArgumentException if a module fails to initialize
+     */
+    @Override
+    public Execution genesis(Genesis genesis) {
+        Optional<Genesis.Restart> restart = genesis.restart();
+        if (restart.isPresent()) {
+            return new Execution(restart.get().stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0);
+        }
+        Overlay state = StakingRules.firstEntries(genesis);
+        router.hosts().forEach(host -> host.initialize(state));
+        return new Execution(StateTree.update(state), new StateChanges(state.changes()), List.of(), List.of(), genesis.validators(), 0);
+    }
+
+    /**
+     * Passes a query to a module. An {@link Error} of the module and a failed read pass through.
+     *
+     * @param state a final state that does not change meanwhile, with the height and the time of its block
+     * @param request a message of the module's query type
+     */
+    public Answer query(ReadableState state, Height height, BlockTime time, String module, ByteString request) {
+        try {
+            return router.host(module)
+                    .map(host -> host.query(new Scope(state), height, time, request))
+                    .orElseGet(() -> new Answer.Refused(new Refusal(ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
+        } catch (RejectedException e) {
+            return new Answer.Refused(refusal(e));
+        }
+    }
+
+    @Override
+    public Outcome execute(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return execute(false, parent, context, transactions);
+    }
+
+    @Override
+    public Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        return execute(true, parent, context, transactions);
+    }
+
+    /** @param proposing whether the block may end before its last transaction */
+    private Outcome execute(
+            boolean proposing, ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        Set<TransactionId> ids = new LinkedHashSet<>();
+        int accusations = 0;
+        for (Transaction transaction : transactions) {
+            Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
+            if (refusal.isPresent()) {
+                return new Outcome.Invalid(refusal.get());
+            }
+            if (!ids.add(transaction.id())) {
+                return new Outcome.Invalid(new Refusal(ALREADY_KNOWN, transaction + " is in the block more than once"));
+            }
+            accusations += isAccusation(transaction) ? 1 : 0;
+            if (accusations > MAX_ACCUSATIONS) {
+                return new Outcome.Invalid(new Refusal(
+                        TOO_MANY_ACCUSATIONS,
+                        "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence"));
+            }
+        }
+        BlockExecutor block = new BlockExecutor(parent, router, context);
+        for (Transaction transaction : transactions) {
+            if (!block.tryInclude(transaction)) {
+                return proposing
+                        ? block.finish(rules.staking())
+                        : new Outcome.Invalid(new Refusal(
+                                BLOCK_WORK_EXCEEDED,
+                                transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
+                                        + " units of work"));
+            }
+        }
+        return block.finish(rules.staking());
+    }
+
+    // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
+    @Override
+    public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
+        if (time.isAfter(transaction.expiry())) {
+            return Optional.of(new Refusal(EXPIRED, transaction + " expired before the time of the block"));
+        }
+        if (transaction.expiry().isAfter(time.plus(TransactionWindow.MAX_AHEAD))) {
+            return Optional.of(new Refusal(
+                    EXPIRY_TOO_FAR, transaction + " expires more than an hour after the time of the block"));
+        }
+        if (transaction.size() > Transaction.MAX_BYTES
+                && (transaction.size() > rules.verifier().maxAccusationBytes() || check(transaction, operation -> {}).isPresent())) {
+            return Optional.of(tooLong(transaction));
+        }
+        if (TransactionWindow.knows(parent, transaction.id())) {
+            return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
+        }
+        return Optional.empty();
+    }
+
+    /** It has expired, expires too late, or has an operation that fails its check. */
+    @Override
+    public boolean isFutile(Transaction transaction, BlockTime now) {
+        return now.isAfter(transaction.expiry().plus(CLOCK_MARGIN))
+                || transaction.expiry().isAfter(now.plus(TransactionWindow.MAX_AHEAD.plus(CLOCK_MARGIN)))
+                || check(transaction, operation -> {}).isPresent();
+    }
+
+    /** Checks the operations without state, and passes on those that are valid. */
+    private Optional<Refusal> check(Transaction transaction, Consumer<ChainProto.Operation> valid) {
+        if (transaction.size() > Transaction.MAX_BYTES && !isAccusation(transaction)) {
+            return Optional.of(tooLong(transaction));
+        }
+        try {
+            for (byte[] bytes : transaction.operations()) {
+                ChainProto.Operation operation = Operation.envelope(bytes);
+                router.decode(operation, transaction.operations().size() == 1);
+                valid.accept(operation);
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(new Refusal(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
+        } catch (RejectedException e) {
+            return Optional.of(refusal(e));
+        }
+    }
+
+    /** Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates. */
+    private static Refusal tooLong(Transaction transaction) {
+        return new Refusal(TOO_LONG, transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
+    }
+
+    @Override
+    public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+        Map<String, List<ByteString>> calls = new LinkedHashMap<>();
+        Optional<Refusal> invalid = check(transaction, operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>()).add(operation.getCall()));
+        if (invalid.isPresent()) {
+            // It would fail, but stay on every disk.
+            return invalid;
+        }
+        try {
+            Scope scope = new Scope(last);
+            calls.forEach((name, own) -> router.host(name).ifPresent(host -> host.admit(scope, time, own)));
+            return Optional.empty();
+        } catch (RejectedException e) {
+            return Optional.of(refusal(e));
+        }
+    }
+
+
+    /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
+    @Override
+    public byte[] accusation(Evidence evidence) {
+        return new SubmitEvidence(evidence).encode();
+    }
+
+    @Override
+    public boolean isAccusation(Transaction transaction) {
+        return SubmitEvidence.isAloneIn(transaction);
+    }
+
+
+    /**
+     * Refuses evidence that is useless on this state: of a future epoch, too old, or of a fault that was already
+     * punished.
+     */
+    @Override
+    public Optional<Refusal> refuse(ReadableState state, BlockTime time, Evidence evidence) {
+        try {
+            EvidenceRules.check(state, time, evidence);
+            return Optional.empty();
+        } catch (RejectedException e) {
+            return Optional.of(
+                    refusal(e));
+        }
+    }
+
+
+    private static Refusal refusal(RejectedException rejection) {
+        return new Refusal(rejection.failure().code(), rejection.getMessage());
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorate.chain;
+
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.chain.module.CallContext;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.chain.module.Encoding;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.Height;
+import io.quorate.chain.module.Identifiers;
+import java.util.Map;
+import com.google.protobuf.Message;
+import java.util.Optional;
+import java.util.OptionalLong;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.module.ReadContext;
+import java.util.SortedMap;
+import io.quorate.chain.store.TableStore;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import java.util.TreeMap;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.chain.module.WriteContext;
+/** The contexts that a module gets. Each adds to the one before. */
+final class ModuleContexts {
+    private ModuleContexts() {}
+
+    static class OfQuery extends TableStore implements ReadContext {
+        final ModuleHost<?, ?, ?, ?> host;
+        final Scope scope;
+        private final Height height;
+        private final BlockTime time;
+
+        OfQuery(ModuleHost<?, ?, ?, ?> host, Scope scope, Height height, BlockTime time) {
+            super(scope.state(), host.schema());
+            this.host = host;
+            this.scope = scope;
+            this.height = height;
+            this.time = time;
+        }
+
+    @Override
+    public Height height() {
+        return height;
+    }
+
+    @Override
+    public BlockTime time() {
+        return time;
+    }
+
+    @Override
+    public ChainId chain() {
+        return host.rules().chain();
+    }
+
+    @Override
+    public Optional<ChainId> previousChain() {
+        return host.rules().previousChain();
+    }
+
+    @Override
+    public <S extends Message> S settings(Class<S> type) {
+        return type.cast(host.settings());
+    }
+
+    @Override
+    public long workLeft() {
+        return scope.meter().left();
+    }
+    }
+
+    static class OfBlock extends OfQuery implements WriteContext {
+        private final ValidatorSet validators;
+
+        OfBlock(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block) {
+            super(host, scope, block.height(), block.time());
+            this.validators = block.validators();
+        }
+
+        @Override
+        public void emit(String name, Map<String, String> fields) {
+            Identifiers.require("the name of an event", name);
+            if (fields.size() > MAX_EVENT_FIELDS) {
+                throw new IllegalArgumentException("an event has at most " + MAX_EVENT_FIELDS + " fields");
+            }
+            SortedMap<String, String> sorted = new TreeMap<>(fields);
+            sorted.forEach((field, value) -> {
+                Identifiers.require("the name of an event's field", field);
+                if (Encoding.utf8(value).length > MAX_EVENT_VALUE_BYTES) {
+                    throw new IllegalArgumentException("an event's field has at most " + MAX_EVENT_VALUE_BYTES + " bytes");
+                }
+            });
+            Event event = new Event(host.schema().name() + "." + name, sorted);
+            scope.meter().charge(event);
+            scope.events().add(event);
+        }
+
+    @Override
+    public OptionalLong stake(PublicKey account) {
+        return ValidatorAccount.find(scope.state(), account).map(found -> OptionalLong.of(found.stake().units())).orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long effectiveWeight(PublicKey account) {
+        return ValidatorAccount.find(scope.state(), account)
+ // A jailed validator stays in the set until the epoch ends.
+ .filter(found -> found.status() == ValidatorStatus.ACTIVE || found.status() == ValidatorStatus.LEAVING).flatMap(ValidatorAccount::keys).flatMap(keys -> validators.indexOf(keys.current())).map(index -> validators.get(index).leaderWeight()).orElse(0L);
+    }
+    }
+
+    static final class OfCall extends OfBlock implements CallContext {
+        private final Transaction transaction;
+
+        OfCall(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block, Transaction transaction) {
+            super(host, scope, block);
+            this.transaction = transaction;
+        }
+
+    @Override
+    public PublicKey sender() {
+        return transaction.sender();
+    }
+
+    @Override
+    public TransactionId transactionId() {
+        return transaction.id();
+    }
+    }
+}

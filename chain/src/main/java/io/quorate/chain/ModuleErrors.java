@@ -1,0 +1,15 @@
+package io.quorate.chain;
+
+import io.quorate.chain.module.ChainModule;
+/** Observes the unexpected exceptions of modules, of which a block holds only a code. It must not throw or block. */
+@FunctionalInterface
+public interface ModuleErrors {
+    ModuleErrors IGNORE = (module, method, exception) -> {};
+
+    /**
+     * Called on the thread that ran the module. Any sender may be able to cause it, so a log must be rate-limited.
+     *
+     * @param method the method of {@link ChainModule}, such as {@code execute}
+     */
+    void onException(String module, String method, Exception exception);
+}

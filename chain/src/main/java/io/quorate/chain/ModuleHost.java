@@ -1,0 +1,125 @@
+package io.quorate.chain;
+
+import java.util.AbstractList;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.types.BlockTime;
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.module.Encoding;
+import io.quorate.protocol.types.Height;
+import java.util.List;
+import com.google.protobuf.Message;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.Objects;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.chain.module.RejectedException;
+import io.quorate.chain.module.Result;
+import java.util.function.Supplier;
+import io.quorate.chain.store.TableReader;
+import io.quorate.chain.store.TableStore;
+/**
+ * Calls one module. Whatever the module throws leaves as a {@link RejectedException}, except the faults of the machine: an
+ * {@link Error} and a failed read of the state pass through. Thread-safe.
+ */
+record ModuleHost<S extends Message, C extends Message, R extends Message, Q extends Message>(
+        ChainModule<S, C, R, Q> module, ModuleSchema<S, C, R, Q> schema, S settings, ChainRules rules, ModuleErrors errors) {
+    static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleHost<S, C, R, Q> of(
+            ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
+        ModuleSchema<S, C, R, Q> schema = module.schema();
+        return new ModuleHost<>(module, schema, schema.decodeSettings(spec.settings()), rules, errors);
+    }
+
+    void initialize(Overlay state) {
+        try {
+            module.initialize(new TableStore(state, schema), settings);
+        } catch (IllegalArgumentException | RejectedException e) {
+            throw new IllegalArgumentException("module " + schema.name() + " rejects its settings: " + e.getMessage(), e);
+        } catch (Exception e) {
+            throw new IllegalArgumentException("module " + schema.name() + " failed to initialize: " + e, e);
+        }
+    }
+
+    /** Decodes and checks a call, as {@link Router#decode}. */
+    Router.Call decode(ByteString encoded) {
+        C call = Encoding.decodeStrictly(schema.call(), encoded);
+        try {
+            module.check(call);
+        } catch (IllegalArgumentException | RejectedException e) {
+            throw e;
+        } catch (Exception e) {
+            throw unexpected("check", e);
+        }
+        return (scope, block, transaction) -> run(scope, "execute", () -> {
+            R result = module.execute(new ModuleContexts.OfCall(this, scope, block, transaction), call);
+            return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"));
+        });
+    }
+
+    /** Asks the module about the checked calls of a transaction. */
+    void admit(Scope scope, BlockTime time, List<ByteString> encoded) {
+        // Most modules never look at the calls, so they are decoded on access.
+        List<C> calls = new AbstractList<>() {
+            @Override
+            public C get(int index) {
+                return Encoding.decodeStrictly(schema.call(), encoded.get(index));
+            }
+
+            @Override
+            public int size() {
+                return encoded.size();
+            }
+        };
+        run(scope, "admit", () -> {
+            module.admit(new TableReader(scope.state()), time, calls);
+            return true;
+        });
+    }
+
+    /** Returns whether the scope's changes are to be applied. */
+    boolean beginBlock(Scope scope, BlockContext block) {
+        try {
+            return run(scope, "beginBlock", () -> {
+                module.beginBlock(new ModuleContexts.OfBlock(this, scope, block));
+                return true;
+            });
+        } catch (RejectedException e) {
+            if (!ChainFailures.MODULE_ERROR.matches(e.failure())) {
+                // No result shows this failure.
+                errors.onException(schema.name(), "beginBlock", e);
+            }
+            return false;
+        }
+    }
+
+    Chain.Answer query(Scope scope, Height height, BlockTime time, ByteString encoded) {
+        return run(scope, "query", () -> {
+            try {
+                Q request = Encoding.decodeStrictly(schema.query(), encoded);
+                Message answer = module.query(new ModuleContexts.OfQuery(this, scope, height, time), request);
+                return new Chain.Answer.Found(Objects.requireNonNull(answer, "query returned null"));
+            } catch (IllegalArgumentException e) {
+                return new Chain.Answer.Refused(new Refusal(Chain.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
+            }
+        });
+    }
+
+    private <T> T run(Scope scope, String method, Supplier<T> code) {
+        T value;
+        try {
+            value = code.get();
+        } catch (Exception e) { // other JVM languages throw checked exceptions without declaring them
+            scope.rethrow();
+            throw e instanceof RejectedException rejected ? rejected : unexpected(method, e);
+        }
+        scope.rethrow();
+        return value;
+    }
+
+    private RejectedException unexpected(String method, Exception exception) {
+        errors.onException(schema.name(), method, exception);
+        return ChainFailures.MODULE_ERROR.reject();
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.chain;
+
+import java.util.ArrayList;
+import io.quorate.protocol.port.Application.Event;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.chain.work.WorkMeter;
+/**
+ * The changes, events and work of one transaction, upkeep call or query. It also remembers a failed read of the state, so
+ * that a module cannot turn a storage error into a result by catching it. Not thread-safe.
+ */
+final class Scope {
+    private final Overlay state;
+    private final List<Event> events = new ArrayList<>();
+    private @Nullable Throwable readFailure;
+
+    /** A scope with the work limit of a transaction. */
+    Scope(ReadableState base) {
+        this(base, new WorkMeter(Chain.MAX_TRANSACTION_WORK));
+    }
+
+    Scope(ReadableState base, WorkMeter meter) {
+        this.state = new Overlay(key -> read(base, key), meter);
+    }
+
+    private Optional<byte[]> read(ReadableState base, StateKey key) {
+        try {
+            return base.get(key);
+        } catch (RuntimeException | Error e) {
+            readFailure = e;
+            throw e;
+        }
+    }
+
+    Overlay state() {
+        return state;
+    }
+
+    WorkMeter meter() {
+        return state.meter();
+    }
+
+    List<Event> events() {
+        return events;
+    }
+
+    /** Throws what a module may have caught: the failure of a read, or the rejection for an exhausted limit. */
+    void rethrow() {
+        if (readFailure instanceof Error error) {
+            throw error;
+        }
+        if (readFailure instanceof RuntimeException exception) {
+            throw exception;
+        }
+        if (meter().isExhausted()) {
+            throw ChainFailures.WORK_LIMIT_EXCEEDED.reject(Chain.MAX_TRANSACTION_WORK);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.quorate.chain;
+
+import java.util.ArrayList;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.chain.module.Failure;
+import java.util.List;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.work.Price;
+import io.quorate.chain.module.RejectedException;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.chain.work.WorkMeter;
+/**
+ * Executes one transaction in a scope. All operations are decoded before the first is applied, so a malformed one is
+ * reported even if an earlier one would fail, too. The first failure ends the transaction.
+ */
+final class TransactionExecutor {
+    private final Router router;
+    private final Scope scope;
+    private final Transaction transaction;
+
+    /** The index of the operation that is being decoded or applied. */
+    private int current;
+
+    TransactionExecutor(Router router, Scope scope, Transaction transaction) {
+        this.router = router;
+        this.scope = scope;
+        this.transaction = transaction;
+    }
+
+    /** After a failure the scope's work counts, but its changes and events must be discarded. */
+    TransactionResult execute(BlockContext block) {
+        try {
+            try {
+                return apply(decode(), block);
+            } catch (RejectedException e) {
+                scope.meter().charge(Price.BYTE_WRITTEN, e.failure().encodeDetails().length);
+                return failed(e.failure());
+            }
+        } catch (WorkMeter.ExhaustedException e) {
+            return failed(ChainFailures.WORK_LIMIT_EXCEEDED.with(Chain.MAX_TRANSACTION_WORK));
+        }
+    }
+
+    private List<Router.Call> decode() {
+        List<byte[]> operations = transaction.operations();
+        List<Router.Call> calls = new ArrayList<>(operations.size());
+        scope.meter().charge(Price.TRANSACTION);
+        for (current = 0; current < operations.size(); current++) {
+            byte[] operation = operations.get(current);
+            scope.meter().charge(Price.OPERATION);
+            scope.meter().charge(Price.BYTE_READ, operation.length);
+            try {
+                calls.add(router.decode(Operation.envelope(operation), operations.size() == 1));
+            } catch (IllegalArgumentException e) {
+                throw ChainFailures.MALFORMED_OPERATION.reject();
+            }
+        }
+        return calls;
+    }
+
+    private TransactionResult apply(List<Router.Call> calls, BlockContext block) {
+        List<byte[]> results = new ArrayList<>(calls.size());
+        for (current = 0; current < calls.size(); current++) {
+            byte[] result = calls.get(current).execute(scope, block, transaction).encode();
+            scope.meter().charge(Price.BYTE_WRITTEN, result.length);
+            results.add(result);
+        }
+        return new TransactionResult.Ok(transaction.id(), results);
+    }
+
+    private TransactionResult failed(Failure failure) {
+        return failure.toResult(transaction.id(), current, router.moduleOf(transaction.operations().get(current)));
+    }
+}

@@ -1,0 +1,107 @@
+package io.quorate.chain.module;
+
+import io.quorate.protocol.types.BlockTime;
+import java.util.List;
+import com.google.protobuf.Message;
+/**
+ * The rules of an application. The chain orders and authenticates calls, and provides persistence, crash recovery,
+ * snapshots and receipts for the module's {@linkplain Table tables}.
+ *
+ * <pre>{@code
+ * public final class Counter implements ChainModule<Empty, StringValue, Int64Value, StringValue> {
+ *     static final Table<Int64Value> COUNTS = Table.of("counter", "counts", Int64Value.getDefaultInstance());
+ *
+ *     public ModuleSchema<Empty, StringValue, Int64Value, StringValue> schema() {
+ *         return ModuleSchema.of("counter", 1, Empty.getDefaultInstance(), StringValue.getDefaultInstance(),
+ *                 Int64Value.getDefaultInstance(), StringValue.getDefaultInstance()).withTables(COUNTS);
+ *     }
+ *
+ *     public Int64Value execute(CallContext context, StringValue name) {
+ *         Int64Value count = Int64Value.of(context.getOrDefault(COUNTS, name.getValue()).getValue() + 1);
+ *         context.put(COUNTS, name.getValue(), count);
+ *         return count;
+ *     }
+ *
+ *     public Message query(ReadContext context, StringValue name) {
+ *         return context.getOrDefault(COUNTS, name.getValue());
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p><b>Loading.</b> The class is public, has a public constructor without arguments, and is named in its jar's {@code
+ * META-INF/services/io.quorate.chain.module.ChainModule}. A module is trusted code: there is no sandbox.
+ *
+ * <p><b>Determinism.</b> Each method must depend on its arguments only: no clock, randomness, I/O, default locale or
+ * mutable field, and no iteration in hash or identity order (that includes {@code Set.of} and {@code Map.of}). One
+ * instance is called from several threads. A call may be executed many times, also in blocks that are discarded. Do not
+ * keep a context after the method has returned. A node whose result differs from the certified one stops.
+ *
+ * <p><b>Failures.</b> A transaction is applied whole or not at all. Throw {@link FailureReason#reject} to fail it with a
+ * code of your own. Any other exception fails it with {@code MODULE_ERROR}. Never catch an {@link Error}: a stack
+ * overflow is a fault of the machine, and must not become a result.
+ *
+ * <p><b>Work.</b> Reads, writes, events and their bytes are metered; a transaction can afford about 3,000 small writes.
+ * Above the limit it fails with {@code WORK_LIMIT_EXCEEDED}, even if the module catches the exception. The module's own
+ * computation is not metered, and the size of its state is not limited: bound both.
+ *
+ * @param <S> the settings in genesis; {@code Empty} if there are none
+ * @param <C> a call, usually a message with a {@code oneof}
+ * @param <R> the result of a call
+ * @param <Q> a query
+ */
+public interface ChainModule<S extends Message, C extends Message, R extends Message, Q extends Message> {
+    /** The module's name, version, message types, tables and failure codes. Always the same. */
+    ModuleSchema<S, C, R, Q> schema();
+
+    /**
+     * Checks the settings and writes the first entries, at genesis.
+     *
+     * @throws IllegalArgumentException if the settings are invalid; the operator sees the message
+     */
+    default void initialize(Store store, S settings) {}
+
+    /**
+     * Checks a call without state. It runs when a node admits a transaction, and again before {@link #execute}, which
+     * therefore sees checked calls only. Keep it cheap.
+     *
+     * @throws IllegalArgumentException to refuse the call as {@code MALFORMED_OPERATION}; the submitter sees the message
+     * @throws RejectedException to refuse it with a code of the module
+     */
+    default void check(C call) {}
+
+    /**
+     * Decides whether this node may publish a transaction yet. Few modules need it: secret ballots use it to keep an
+     * early reveal from other nodes. It is no rule for blocks, so {@link #execute} must not rely on it.
+     *
+     * @param state the latest final state
+     * @param time the time of the latest final block
+     * @param calls the transaction's checked calls of this module
+     * @throws RejectedException to refuse the transaction for now
+     */
+    default void admit(StateReader state, BlockTime time, List<C> calls) {}
+
+    /**
+     * Executes a call. Anybody may have sent it: authorize it by {@link CallContext#sender}.
+     *
+     * @return the result, which the block commits to
+     * @throws RejectedException to fail the transaction, and undo its writes and events
+     */
+    R execute(CallContext context, C call);
+
+    /**
+     * Does bounded upkeep, such as expiring deadlines, before the transactions of each block. Modules run in the order of
+     * genesis, each with the work limit of one transaction. An exception or an exhausted limit undoes this call only, so
+     * leave what exceeds {@link WriteContext#workLeft} to the next block.
+     */
+    default void beginBlock(WriteContext context) {}
+
+    /**
+     * Answers a query on one node's final state, within the work limit of a transaction. The answer is not proven; the
+     * receipt of an entry is.
+     *
+     * @return a message of any type
+     * @throws IllegalArgumentException if the request is malformed
+     * @throws RejectedException to answer with a code of the module
+     */
+    Message query(ReadContext context, Q request);
+}

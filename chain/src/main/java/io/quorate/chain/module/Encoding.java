@@ -1,0 +1,97 @@
+package io.quorate.chain.module;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import java.io.IOException;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import java.nio.charset.StandardCharsets;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.Parser;
+
+/** Encodes and decodes the messages of modules in the same way on every node. Stateless. */
+public final class Encoding {
+    /** Maximum nesting of messages. It keeps a call from overflowing the stack. */
+    public static final int MAX_DEPTH = 32;
+
+    private Encoding() {}
+
+    /** The canonical encoding: Protobuf's shortest, with fields in the order of their numbers and maps sorted by key. */
+    public static byte[] encode(Message message) {
+        byte[] bytes = new byte[message.getSerializedSize()];
+        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+        out.useDeterministicSerialization();
+        try {
+            message.writeTo(out);
+        } catch (IOException e) {
+            throw new IllegalStateException("a message is longer than its size", e);
+        }
+        return bytes;
+    }
+
+    /** {@link #encode}, for a field of another message. */
+    public static ByteString embed(Message message) {
+        return UnsafeByteOperations.unsafeWrap(encode(message));
+    }
+
+    /**
+     * Decodes a message that the chain wrote.
+     *
+     * @param prototype any message of the type
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static <M extends Message> M decode(M prototype, byte[] bytes) {
+        try {
+            return parser(prototype).parseFrom(bytes);
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(prototype, "is malformed");
+        }
+    }
+
+    /**
+     * Decodes a message from an untrusted source. An unknown field is an error, as the sender may rely on it.
+     *
+     * @throws IllegalArgumentException if it is malformed, nested deeper than {@link #MAX_DEPTH}, or not as long as its
+     *     canonical encoding
+     */
+    public static <M extends Message> M decodeStrictly(M prototype, ByteString bytes) {
+        CodedInputStream in = bytes.newCodedInput();
+        in.setRecursionLimit(MAX_DEPTH);
+        M message;
+        try {
+            message = DiscardUnknownFieldsParser.wrap(parser(prototype)).parseFrom(in);
+            in.checkLastTagWas(0);
+        } catch (InvalidProtocolBufferException e) {
+            throw malformed(prototype, "is malformed, or nested more than " + MAX_DEPTH + " levels deep");
+        }
+        if (message.getSerializedSize() != bytes.size()) {
+            throw malformed(prototype, "has unknown, repeated or padded fields");
+        }
+        return message;
+    }
+
+    /**
+     * The UTF-8 bytes of a string.
+     *
+     * @throws IllegalArgumentException if it has an unpaired surrogate
+     */
+    public static byte[] utf8(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        // getBytes replaces unpaired surrogates, so the comparison detects them. A strict encoder is much slower.
+        if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
+            throw new IllegalArgumentException("a text has half a surrogate pair, which UTF-8 cannot hold");
+        }
+        return bytes;
+    }
+
+    @SuppressWarnings("unchecked") // a message's parser makes messages of its type
+    private static <M extends Message> Parser<M> parser(M prototype) {
+        return (Parser<M>) prototype.getParserForType();
+    }
+
+    private static IllegalArgumentException malformed(Message prototype, String how) {
+        return new IllegalArgumentException("the message " + prototype.getDescriptorForType().getFullName() + " " + how);
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorate.chain.module;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import com.google.protobuf.Message;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+/**
+ * What a module declares about itself. Genesis holds the schema of a third party's module, so that commands and verifiers
+ * need no jar. Immutable.
+ *
+ * @param name 1 to 32 of {@code a-z 0-9 _ -}, beginning with a letter
+ * @param version from 1; raise it with every change of the rules
+ * @param settings the default settings. A field that genesis omits has the value that it has here, so declare a field
+ *     {@code optional} if its default is not zero
+ * @param call the default instance of the calls' type; likewise {@code result} and {@code query}
+ */
+public record ModuleSchema<S extends Message, C extends Message, R extends Message, Q extends Message>(
+        String name, int version, S settings, C call, R result, Q query, List<Table<?>> tables, List<FailureReason> failures) {
+    /**
+     * Copies the lists.
+     *
+     * @throws IllegalArgumentException if the name or version is invalid, a table is another module's, or a table or
+     *     failure is listed twice
+     */
+    public ModuleSchema {
+        Identifiers.requireLowerCase("module", name);
+        if (version < 1) {
+            throw new IllegalArgumentException("the version of module " + name + " must be at least 1");
+        }
+        tables = List.copyOf(tables);
+        failures = List.copyOf(failures);
+        Set<String> seen = new TreeSet<>();
+        for (Table<?> table : tables) {
+            if (!table.module().equals(name) || !seen.add(table.name())) {
+                throw new IllegalArgumentException(
+                        "module " + name + " lists the table " + table + " twice, or does not own it");
+            }
+        }
+        for (FailureReason reason : failures) {
+            if (!seen.add(reason.code() + " " + reason.variant())) {
+                throw new IllegalArgumentException("module " + name + " lists the failure " + reason.code() + " twice");
+            }
+        }
+    }
+
+    /** A schema without tables and failures. */
+    public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleSchema<S, C, R, Q> of(
+            String name, int version, S settings, C call, R result, Q query) {
+        return new ModuleSchema<>(name, version, settings, call, result, query, List.of(), List.of());
+    }
+
+    /** The same with all tables that the module writes. */
+    public ModuleSchema<S, C, R, Q> withTables(Table<?>... all) {
+        return new ModuleSchema<>(name, version, settings, call, result, query, List.of(all), failures);
+    }
+
+    /** The same with all reasons for which the module rejects a call. One that is not listed has no sentence. */
+    public ModuleSchema<S, C, R, Q> withFailures(FailureReason... all) {
+        return new ModuleSchema<>(name, version, settings, call, result, query, tables, List.of(all));
+    }
+
+    public Optional<Table<?>> table(String tableName) {
+        return tables.stream().filter(table -> table.name().equals(tableName)).findFirst();
+    }
+
+    /**
+     * Decodes settings, and fills in the defaults.
+     *
+     * @throws IllegalArgumentException if they are malformed
+     */
+    public S decodeSettings(ByteString encoded) {
+        Message.Builder merged = settings.toBuilder();
+        Encoding.decodeStrictly(settings, encoded).getAllFields().forEach(merged::setField);
+        return Encoding.decode(settings, Encoding.encode(merged.build()));
+    }
+
+    /** The entry of genesis for this module with these settings, without a jar. */
+    public ModuleSpec spec(S chosen) {
+        return new ModuleSpec(name, version, Encoding.embed(chosen), Optional.empty());
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorate.chain.slashing;
+
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.RecordReader;
+import io.quorate.chain.state.RecordWriter;
+import io.quorate.chain.state.Space;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores all penalties in order, and which faults were already punished. */
+public final class SlashRecords {
+    private static final StateKey COUNT = Space.SLASH.key();
+    private static final byte[] YES = {1};
+
+    private SlashRecords() {}
+
+    public static long count(ReadableState state) {
+        return state.get(COUNT).map(bytes -> new RecordReader(bytes).number()).orElse(0L);
+    }
+
+    public static Optional<Slash> at(ReadableState state, long number) {
+        return state.get(keyOf(number)).map(Slash::fromBytes);
+    }
+
+    public static void add(Overlay overlay, Slash slash) {
+        long number = count(overlay);
+        overlay.put(keyOf(number), slash.toBytes());
+        overlay.put(COUNT, new RecordWriter().number(number + 1).toBytes());
+    }
+
+    public static boolean isPunished(ReadableState state, Round round, ValidatorIndex validator) {
+        return state.get(proposalKey(round, validator)).isPresent();
+    }
+
+    public static void punish(Overlay overlay, Round round, ValidatorIndex validator) {
+        overlay.put(proposalKey(round, validator), YES);
+    }
+
+    /** The validators punished for equivocation in an epoch, including those punished for collusion. */
+    public static Culprits equivocators(ReadableState state, Epoch epoch) {
+        return culprits(state, Space.EQUIVOCATORS, epoch);
+    }
+
+    public static Culprits colluders(ReadableState state, Epoch epoch) {
+        return culprits(state, Space.COLLUDERS, epoch);
+    }
+
+    public static void addEquivocators(Overlay overlay, Epoch epoch, List<ValidatorIndex> newcomers) {
+        add(overlay, Space.EQUIVOCATORS, epoch, newcomers);
+    }
+
+    /** Records validators as punished for collusion, and thereby for equivocation, in an epoch. */
+    public static void addColluders(Overlay overlay, Epoch epoch, List<ValidatorIndex> newcomers) {
+        add(overlay, Space.COLLUDERS, epoch, newcomers);
+        add(overlay, Space.EQUIVOCATORS, epoch, equivocators(overlay, epoch).newcomers(newcomers));
+    }
+
+    /** Removes both records of an epoch that is older than the evidence window. */
+    public static void forget(Overlay overlay, Epoch epoch) {
+        overlay.delete(Space.EQUIVOCATORS.numbered(epoch.number()));
+        overlay.delete(Space.COLLUDERS.numbered(epoch.number()));
+    }
+
+    private static Culprits culprits(ReadableState state, Space fault, Epoch epoch) {
+        return state.get(fault.numbered(epoch.number()))
+                .map(Culprits::fromBytes)
+                .orElse(Culprits.NONE);
+    }
+
+    private static void add(Overlay overlay, Space fault, Epoch epoch, List<ValidatorIndex> newcomers) {
+        overlay.put(
+                fault.numbered(epoch.number()),
+                culprits(overlay, fault, epoch).with(newcomers).toBytes());
+    }
+
+    private static StateKey keyOf(long number) {
+        return Space.SLASH.numbered(number);
+    }
+
+    private static StateKey proposalKey(Round round, ValidatorIndex validator) {
+        return Space.PUNISHED.key(ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
+                .putLong(round.epoch().number())
+                .putLong(round.view().number())
+                .putInt(validator.number())
+                .array());
+    }
+}

@@ -1,0 +1,112 @@
+package io.quorate.chain.snapshot;
+
+import io.quorate.chain.staking.PastSets;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateAudit;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.SnapshotLayout;
+import io.quorate.protocol.port.SortedState;
+import io.quorate.protocol.port.StagingStore;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateRange;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.ValidatorSet;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The chain's state as snapshots carry it: the pages of its tree (key 0, level, path), then the proven entries. */
+public final class ChainSnapshots implements SnapshotLayout {
+    /** All proven entries. */
+    public static final StateRange PROVEN = range("20", "ff");
+    /** The maximum number of levels of the tree. */
+    public static final int LEVELS = 64;
+
+    /** Where the proven entries are divided. Tables (4d, then the module's name) and the window (77) are most of a state. */
+    private static final List<String> DIVISIONS = List.of("20", "4d", "4d67", "4d6c", "4d72", "4e", "6e", "77", "ff");
+
+    /** The levels above this one have at most 256 pages, and are not divided. */
+    private static final int FIRST_DIVIDED_LEVEL = 3;
+
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private static StateRange range(String from, String to) {
+        return new StateRange(HexFormat.of().parseHex(from), HexFormat.of().parseHex(to));
+    }
+
+    /** All pages of one level of the tree. */
+    public static StateRange level(int level) {
+        return new StateRange(new byte[] {0, (byte) level}, new byte[] {0, (byte) (level + 1)});
+    }
+
+    /** Gives {@code action} all proven entries in the order of their keys, about a MiB at a time. */
+    public static void forProven(SortedState state, Consumer<List<StateEntry>> action) {
+        List<StateEntry> batch = state.entries(PROVEN.from(), PROVEN.to(), BATCH_BYTES);
+        while (!batch.isEmpty()) {
+            action.accept(batch);
+            batch = state.entries(batch.get(batch.size() - 1).key().successor(), PROVEN.to(), BATCH_BYTES);
+        }
+    }
+
+    @Override
+    public List<StateRange> treeLevel(int level) {
+        if (level >= LEVELS) {
+            return List.of();
+        }
+        if (level < FIRST_DIVIDED_LEVEL) {
+            return List.of(level(level));
+        }
+        return IntStream.range(0, 8)
+                .mapToObj(part -> new StateRange(
+                        new byte[] {0, (byte) level, (byte) (part << 5)},
+                        part == 7 ? level(level).to() : new byte[] {0, (byte) level, (byte) ((part + 1) << 5)}))
+                .toList();
+    }
+
+    @Override
+    public List<StateRange> provenEntries() {
+        return IntStream.range(1, DIVISIONS.size())
+                .mapToObj(i -> range(DIVISIONS.get(i - 1), DIVISIONS.get(i)))
+                .toList();
+    }
+
+    @Override
+    public boolean isProvable(StateRange range) {
+        return Arrays.compareUnsigned(range.from(), PROVEN.from()) >= 0
+                || Arrays.compareUnsigned(range.to(), DerivedEntries.FIRST.toBytes()) <= 0;
+    }
+
+    @Override
+    public Audit audit(ReadableState accepted, Hash root, List<StateEntry> entries) {
+        Overlay overlay = new Overlay(accepted);
+        long missing = 0;
+        try {
+            for (StateEntry entry : entries) {
+                missing += StateAudit.add(overlay, root, entry.key(), entry.value());
+            }
+        } catch (IllegalArgumentException e) {
+            return new Audit.Invalid(String.valueOf(e.getMessage()), e instanceof StateAudit.PageMissingException);
+        }
+        return new Audit.Valid(new StateChanges(overlay.changes()), missing);
+    }
+
+    @Override
+    public boolean beginsEpoch(ReadableState state, BlockHeader header, ValidatorSet certifiedBy) {
+        return PastSets.isCurrent(state, header.epoch().next(), header.time())
+                && (header.epoch().equals(Epoch.ZERO)
+                        || PastSets.find(state, header.time(), header.epoch())
+                                .filter(certifiedBy::hasSamePowers)
+                                .isPresent());
+    }
+
+    @Override
+    public void derive(StagingStore complete, byte[] progress) {
+        complete.delete(DerivedEntries.FIRST.toBytes(), PROVEN.from());
+        forProven(complete, new DerivedEntries(complete.state(), changes -> complete.put(changes, progress))::add);
+    }
+}

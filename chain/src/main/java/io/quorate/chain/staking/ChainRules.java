@@ -1,0 +1,16 @@
+package io.quorate.chain.staking;
+
+import io.quorate.protocol.types.ChainId;
+import java.util.Optional;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.ingress.Verifier;
+/**
+ * The fixed rules of one chain.
+ *
+ * @param previousChain the chain that this one was restarted from
+ * @param staking the penalties, and the factors of the effective weight
+ * @param votes the scheme of consensus votes
+ * @param verifier checks evidence
+ */
+public record ChainRules(ChainId chain, Optional<ChainId> previousChain, Staking staking, SignatureScheme votes, Verifier verifier) {}

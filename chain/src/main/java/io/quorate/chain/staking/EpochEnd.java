@@ -1,0 +1,269 @@
+package io.quorate.chain.staking;
+
+import io.quorate.chain.staking.ValidatorAccount.Keys;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VotingPower;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Ends an epoch, after the transactions of its last block: updates the validators' scores from the blocks that they
+ * proposed, and computes the next validator set. See validators.md, Power and Change. Used for one block.
+ */
+public final class EpochEnd {
+    /**
+     * Event: a validator that leaves or is jailed stays, because it is the last one. Fields: {@code account}, {@code
+     * name}, {@code power}, {@code reason}.
+     */
+    public static final String VALIDATOR_KEPT = "validator.kept";
+
+    /**
+     * Event: an epoch has ended. Fields: {@code epoch}, {@code blocks}, {@code validators}, {@code power}, {@code
+     * joined}, {@code left}.
+     */
+    public static final String EPOCH_ENDED = "epoch.ended";
+
+    /** A validator is in the next set and was not in this one: {@code account}, {@code name}, {@code power}, ... */
+    static final String JOINED = "validator.joined";
+
+    /** A validator of this set is not in the next: {@code account}, {@code name}, {@code power}, {@code reason}. */
+    static final String LEFT = "validator.left";
+
+    /** A validator's power follows its stake: {@code account}, {@code name}, {@code power}. */
+    static final String CHANGED = "validator.changed";
+
+    private final Overlay state;
+    private final BlockContext block;
+    private final Staking staking;
+    private final List<Event> events;
+    /** The next set under construction: the validators that stay, in their current order, then those that join. */
+    private final List<Seat> seats = new ArrayList<>();
+
+    private long blocks;
+    private int joined;
+    private int left;
+
+    /** A validator of the next set. The account equals the stored one. */
+    private static final class Seat {
+        private ValidatorAccount account;
+        private long power;
+
+        Seat(ValidatorAccount account, long power) {
+            this.account = account;
+            this.power = power;
+        }
+    }
+
+    public EpochEnd(Overlay state, BlockContext block, Staking staking, List<Event> events) {
+        this.state = state;
+        this.block = block;
+        this.staking = staking;
+        this.events = events;
+    }
+
+    /** Returns the next validator set. */
+    public ValidatorSet run() {
+        seatCurrentValidators();
+        // validators.md, Change: jailings come first and all at once
+        Optional<Seat> kept = jail();
+        processQueue();
+        kept.ifPresent(this::settle);
+        ValidatorSet next = next();
+        PastSets.next(state, block.time(), next);
+        reportEnd(next);
+        return next;
+    }
+
+    /** Starts with all validators of the current set and updates their scores. */
+    private void seatCurrentValidators() {
+        ValidatorSet set = block.validators();
+        BigInteger totalWeight = BigInteger.ZERO;
+        for (ValidatorIndex index : set.indexes()) {
+            blocks += Production.of(state, block.epoch(), index);
+            totalWeight = totalWeight.add(BigInteger.valueOf(set.get(index).leaderWeight()));
+        }
+        for (ValidatorIndex index : set.indexes()) {
+            Validator validator = set.get(index);
+            ValidatorAccount account = ConsensusKeys.validator(state, validator.key());
+            long due = ValidatorScore.due(blocks, validator.leaderWeight(), totalWeight);
+            ValidatorScore score = account.score().after(Production.of(state, block.epoch(), index), due, staking);
+            seats.add(new Seat(store(account.with(score)), validator.power().units()));
+        }
+    }
+
+    /** Removes the jailed validators. If all are jailed, keeps one for now and returns it. */
+    private Optional<Seat> jail() {
+        Optional<Seat> last = Optional.empty();
+        List<Seat> jailed =
+                seats.stream().filter(seat -> seat.account.status().isJailed()).toList();
+        if (jailed.size() == seats.size()) {
+            // validators.md, Faults: no jailing leaves the set empty
+            Seat kept =
+                    jailed.stream().max(Comparator.comparing(EpochEnd::rank)).orElseThrow();
+            kept.power = Math.max(1, Math.min(kept.power, kept.account.stake().units()));
+            last = Optional.of(kept);
+            jailed = jailed.stream().filter(seat -> seat != kept).toList();
+        }
+        for (Seat seat : jailed) {
+            seats.remove(seat);
+            left++;
+            report(LEFT, seat, seat.account.status().label());
+        }
+        return last;
+    }
+
+    /** Removes the jailed validator that was kept, if others have joined and it was not unjailed. */
+    private void settle(Seat kept) {
+        if (!kept.account.status().isJailed()) {
+            return;
+        }
+        if (seats.size() == 1) {
+            report(VALIDATOR_KEPT, kept, kept.account.status().label());
+            return;
+        }
+        seats.remove(kept);
+        left++;
+        report(LEFT, kept, kept.account.status().label());
+    }
+
+    /**
+     * Order in which jailed validators are kept: those not jailed for good first, then by stake; the first of equals
+     * wins.
+     */
+    private static BigInteger rank(Seat seat) {
+        BigInteger stake = BigInteger.valueOf(seat.account.stake().units());
+        return seat.account.status() == ValidatorStatus.JAILED_FOR_GOOD ? stake : stake.setBit(63);
+    }
+
+    // validators.md, Change: in ledger order while the power that joins and leaves is within W/3; the first entry is
+    // always processed
+    private void processQueue() {
+        ActivationQueue queue = ActivationQueue.of(state);
+        long budget = block.validators().total().units() / 3;
+        long moved = 0;
+        boolean first = true;
+        for (long number = queue.first(); number < queue.next(); number++) {
+            Optional<ActivationQueue.Waiting> waiting = ActivationQueue.at(state, number);
+            if (waiting.isEmpty()) {
+                continue;
+            }
+            ValidatorAccount account = ValidatorAccount.get(state, waiting.get().account());
+            Optional<Seat> seat = seatOf(account);
+            boolean forPlace = waiting.get().purpose() == ActivationQueue.Purpose.PLACE;
+            boolean leaves = forPlace && account.status() == ValidatorStatus.LEAVING;
+            if (leaves && seats.size() == 1) {
+                report(VALIDATOR_KEPT, seat.orElseThrow(), "leaving");
+                continue;
+            }
+            if (forPlace && seat.isEmpty() && seats.size() >= ValidatorSet.LIMIT) {
+                continue;
+            }
+            long power = leaves ? seat.orElseThrow().power : forPlace || seat.isPresent() ? distance(account, seat) : 0;
+            if (!first && power > budget - moved) {
+                break;
+            }
+            // Only the first entry that moves power may exceed the budget.
+            first &= power == 0;
+            moved = Math.addExact(moved, power);
+            ActivationQueue.leave(state, number);
+            if (leaves) {
+                leave(seat.orElseThrow());
+            } else if (forPlace) {
+                join(account, seat);
+            } else {
+                follow(account, seat);
+            }
+        }
+        ActivationQueue.close(state);
+    }
+
+    /** How much power moves if the power of an account's seat changes to its stake. */
+    private static long distance(ValidatorAccount account, Optional<Seat> seat) {
+        return Math.abs(account.stake().units() - seat.map(taken -> taken.power).orElse(0L));
+    }
+
+    private void leave(Seat seat) {
+        seats.remove(seat);
+        seat.account = store(seat.account.with(ValidatorStatus.OUT));
+        left++;
+        report(LEFT, seat, "left");
+    }
+
+    private void join(ValidatorAccount account, Optional<Seat> seat) {
+        ValidatorAccount active = store(account.with(ValidatorStatus.ACTIVE));
+        if (seat.isPresent()) {
+            // The validator was jailed but kept, because nobody else was left.
+            seat.get().account = active;
+            seat.get().power = active.stake().units();
+            return;
+        }
+        Seat taken = new Seat(active, active.stake().units());
+        seats.add(taken);
+        joined++;
+        report(JOINED, taken, account.status() == ValidatorStatus.UNJAILING ? "unjailed" : "joined");
+    }
+
+    private void follow(ValidatorAccount account, Optional<Seat> seat) {
+        ValidatorAccount done = store(account.raising(Optional.empty()));
+        if (seat.isPresent()) {
+            seat.get().account = done;
+            seat.get().power = Math.max(1, done.stake().units());
+            report(CHANGED, seat.get(), "stake");
+        }
+    }
+
+    private Optional<Seat> seatOf(ValidatorAccount account) {
+        return seats.stream()
+                .filter(seat -> seat.account.account().equals(account.account()))
+                .findFirst();
+    }
+
+    private ValidatorSet next() {
+        List<Validator> validators = new ArrayList<>(seats.size());
+        for (Seat seat : seats) {
+            Keys keys = seat.account.keys().orElseThrow();
+            if (keys.next().isPresent()) {
+                seat.account = store(seat.account.with(new Keys(keys.coming(), Optional.empty())));
+            }
+            VotingPower power = new VotingPower(seat.power);
+            validators.add(
+                    new Validator(keys.coming(), power, seat.account.score().weight(power, staking)));
+        }
+        return ValidatorSet.of(validators);
+    }
+
+    private ValidatorAccount store(ValidatorAccount account) {
+        account.store(state);
+        return account;
+    }
+
+    private void report(String event, Seat seat, String reason) {
+        TreeMap<String, String> fields = new TreeMap<>();
+        fields.put("account", seat.account.account().toHex());
+        fields.put("name", seat.account.name());
+        fields.put("power", Long.toString(seat.power));
+        fields.put("reason", reason);
+        events.add(new Event(event, fields));
+    }
+
+    private void reportEnd(ValidatorSet next) {
+        TreeMap<String, String> fields = new TreeMap<>();
+        fields.put("epoch", block.epoch().toString());
+        fields.put("blocks", Long.toString(blocks));
+        fields.put("validators", Integer.toString(next.size()));
+        fields.put("power", next.total().toString());
+        fields.put("joined", Integer.toString(joined));
+        fields.put("left", Integer.toString(left));
+        events.add(new Event(EPOCH_ENDED, fields));
+    }
+}

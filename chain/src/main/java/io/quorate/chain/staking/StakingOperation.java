@@ -1,0 +1,111 @@
+package io.quorate.chain.staking;
+
+import com.google.protobuf.ByteString;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.protocol.types.VotingPower;
+/**
+ * The calls of the module "staking" as records. The constructors check the format, and throw {@link
+ * IllegalArgumentException}.
+ */
+public sealed interface StakingOperation extends Operation {
+    String MODULE = "staking";
+
+    /**
+     * Asks to join the validator set, with the stake of the sender's account.
+     *
+     * @param name display name of the validator
+     * @param consensusKey the key that signs its votes; a key belongs to one validator for ever
+     * @param proof signature of {@link KeyProofs#join} by the consensus key
+     */
+    record Join(String name, PublicKey consensusKey, Signature proof) implements StakingOperation {
+        public Join {
+            Identifiers.require("the name of a validator", name);
+        }
+    }
+
+    /** Asks to leave the validator set. */
+    record Leave() implements StakingOperation {}
+
+    /** Asks to return to the validator set after a jailing. */
+    record Unjail() implements StakingOperation {}
+
+    /**
+     * Replaces the sender's consensus key from the next validator set on.
+     *
+     * @param newKey a key that has never belonged to a validator
+     * @param byOld signature of {@link KeyProofs#rotation} by the old key
+     * @param byNew signature of the same statement by the new key
+     */
+    record RotateKey(PublicKey newKey, Signature byOld, Signature byNew) implements StakingOperation {}
+
+    /**
+     * Signs a grant of stake to an account. The grant is executed once a quorum of the current set has signed it.
+     *
+     * @param id 16 bytes that identify the grant
+     * @param account the account that gets the stake
+     * @param amount the additional stake, at least 1
+     */
+    record GrantStake(Bytes id, PublicKey account, VotingPower amount) implements StakingOperation {
+        public GrantStake {
+            if (id.length() != Grant.ID_BYTES) {
+                throw new IllegalArgumentException(
+                        "the id of a grant has " + Grant.ID_BYTES + " bytes, not " + id.length());
+            }
+            if (account.length() != StakingRules.ACCOUNT_BYTES && account.length() != PublicKey.ADDRESS_BYTES) {
+                throw new IllegalArgumentException(StakingRules.NO_ACCOUNT);
+            }
+            if (amount.units() < 1) {
+                throw new IllegalArgumentException("a grant is of at least 1");
+            }
+        }
+    }
+
+
+    @Override
+    default String module() {
+        return MODULE;
+    }
+
+    @Override
+    default StakingProto.Call call() {
+        StakingProto.Call.Builder call = StakingProto.Call.newBuilder();
+        if (this instanceof Join join) {
+            call.getJoinBuilder().setName(join.name()).setConsensusKey(ByteString.copyFrom(join.consensusKey().toBytes())).setProof(ByteString.copyFrom(join.proof().toBytes()));
+        } else if (this instanceof RotateKey rotate) {
+            call.getRotateKeyBuilder().setNewKey(ByteString.copyFrom(rotate.newKey().toBytes())).setOldKeySignature(ByteString.copyFrom(rotate.byOld().toBytes())).setNewKeySignature(ByteString.copyFrom(rotate.byNew().toBytes()));
+        } else if (this instanceof GrantStake grant) {
+            call.getGrantStakeBuilder().setId(ByteString.copyFrom(grant.id().toBytes())).setAccount(ByteString.copyFrom(grant.account().toBytes())).setAmount(grant.amount().units());
+        } else if (this instanceof Leave) {
+            call.setLeave(StakingProto.Leave.getDefaultInstance());
+        } else {
+            call.setUnjail(StakingProto.Unjail.getDefaultInstance());
+        }
+        return call.build();
+    }
+
+    /**
+     * Decodes a call.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    static StakingOperation decode(ByteString encoded) {
+        StakingProto.Call call = Encoding.decodeStrictly(StakingProto.Call.getDefaultInstance(), encoded);
+        StakingProto.Join join = call.getJoin();
+        StakingProto.RotateKey rotate = call.getRotateKey();
+        StakingProto.GrantStake grant = call.getGrantStake();
+        return switch (call.getKindCase()) {
+            case JOIN -> new Join(join.getName(), PublicKey.of(join.getConsensusKey().toByteArray()), Signature.of(join.getProof().toByteArray()));
+            case LEAVE -> new Leave();
+            case UNJAIL -> new Unjail();
+            case ROTATE_KEY -> new RotateKey(PublicKey.of(rotate.getNewKey().toByteArray()), Signature.of(rotate.getOldKeySignature().toByteArray()), Signature.of(rotate.getNewKeySignature().toByteArray()));
+            case GRANT_STAKE -> new GrantStake(Bytes.of(grant.getId().toByteArray()), PublicKey.of(grant.getAccount().toByteArray()), new VotingPower(grant.getAmount()));
+            case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
+        };
+    }
+}

@@ -1,0 +1,205 @@
+package io.quorate.chain.staking;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.types.Staking;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.module.RejectedException;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.staking.ValidatorAccount.Keys;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
+import java.util.Optional;
+
+/**
+ * Executes Join, Leave, Unjail and RotateKey, the requests of a validator about itself. They take effect when the epoch
+ * ends. See validators.md, Change. Checks are in the order of {@link StakingFailures}.
+ */
+public final class StakingRules {
+    /** Length of an account's key, in bytes. */
+    static final int ACCOUNT_BYTES = 32;
+
+    static final String NO_ACCOUNT = "an account is a key of " + ACCOUNT_BYTES + " bytes, or an address";
+
+    private StakingRules() {}
+
+    public static ModuleSchema<?, ?, ?, ?> schema() {
+        return ModuleSchema.of(StakingOperation.MODULE, 1, Empty.getDefaultInstance(), StakingProto.Call.getDefaultInstance(), StakingProto.Result.getDefaultInstance(), Empty.getDefaultInstance()).withFailures(StakingFailures.all());
+    }
+
+    /** The stake and the validators of genesis. */
+    public static Overlay firstEntries(Genesis genesis) {
+        Overlay overlay = new Overlay(key -> Optional.empty());
+        for (Genesis.Member member : genesis.members()) {
+            ConsensusKeys.bind(overlay, member.consensusKey(), member.accountKey());
+            StakeTotals.open(
+                    overlay,
+                    ValidatorAccount.outside(member.accountKey(), member.stake())
+                            .named(member.name(), member.consensusKey())
+                            .with(ValidatorStatus.ACTIVE));
+        }
+        for (Staking.Allotment allotment : genesis.staking().allotments()) {
+            StakeTotals.open(overlay, ValidatorAccount.outside(allotment.account(), allotment.stake()));
+        }
+        // consensus.md, Epochs: the genesis block is all of epoch 0
+        PastSets.first(overlay, Epoch.ZERO.next(), genesis.validators());
+        return overlay;
+    }
+
+    /**
+     * Decodes a call.
+     *
+     * @throws IllegalArgumentException if it is malformed, or has an address of a scheme that the chain lacks
+     */
+    public static StakingOperation decode(ChainRules rules, ByteString call) {
+        StakingOperation operation = StakingOperation.decode(call);
+        if (operation instanceof StakingOperation.GrantStake grant
+                && grant.account().length() != ACCOUNT_BYTES
+                && !grant.account().isHashedAddressIn(rules.votes())) {
+            throw new IllegalArgumentException(NO_ACCOUNT);
+        }
+        return operation;
+    }
+
+    /**
+     * Executes a call.
+     *
+     * @throws RejectedException with one of {@link StakingFailures}
+     */
+    public static Result execute(StakingContext context, StakingOperation operation) {
+        if (operation instanceof Join join) {
+            return join(context, join);
+        } else if (operation instanceof RotateKey rotate) {
+            return rotate(context, rotate);
+        } else if (operation instanceof StakingOperation.GrantStake grant) {
+            return GrantRules.grant(context, grant);
+        }
+        return operation instanceof StakingOperation.Leave ? leave(context) : unjail(context);
+    }
+
+    private static Result join(StakingContext context, Join join) {
+        ValidatorAccount account = ValidatorAccount.find(context.state(), context.sender())
+                .orElseThrow(() -> StakingFailures.NO_STAKE_ACCOUNT.reject());
+        switch (account.status()) {
+            case JAILED_FOR_GOOD -> throw banned();
+            case JAILED -> throw jailed();
+            case JOINING, LEAVING, UNJAILING -> throw pending();
+            case ACTIVE -> throw StakingFailures.ALREADY_A_VALIDATOR.reject();
+            case OUT -> checkMayEnter(context, account);
+        }
+        // validators.md, Change: a key serves one validator, ever
+        PublicKey key = join.consensusKey();
+        Optional<PublicKey> owner = ConsensusKeys.owner(context.state(), key);
+        if (owner.filter(other -> !other.equals(account.account())).isPresent()) {
+            throw StakingFailures.KEY_TAKEN.reject();
+        }
+        context.chargeSignatures(2); // the key and its proof
+        SignatureScheme votes = context.rules().votes();
+        if (!votes.isCanonicalKey(key)) {
+            throw StakingFailures.INVALID_KEY.reject();
+        }
+        byte[] statement = KeyProofs.join(context.rules().chain(), account.account(), key);
+        if (!votes.verify(key, statement, join.proof())) {
+            throw StakingFailures.INVALID_JOIN_PROOF.reject();
+        }
+        ConsensusKeys.bind(context.state(), key, account.account());
+        return wait(context, account.named(join.name(), key), ValidatorStatus.JOINING);
+    }
+
+    private static Result leave(StakingContext context) {
+        ValidatorAccount account = validator(context);
+        switch (account.status()) {
+            case JAILED_FOR_GOOD -> throw banned();
+            case JAILED -> throw jailed();
+            case JOINING, LEAVING, UNJAILING -> throw pending();
+            case OUT -> throw StakingFailures.VALIDATOR_LEFT.reject();
+            case ACTIVE -> {}
+        }
+        return wait(context, account, ValidatorStatus.LEAVING);
+    }
+
+    private static Result unjail(StakingContext context) {
+        ValidatorAccount account = validator(context);
+        switch (account.status()) {
+            case JAILED_FOR_GOOD -> throw banned();
+            case JOINING, LEAVING, UNJAILING -> throw pending();
+            case OUT, ACTIVE -> throw StakingFailures.NOT_JAILED.reject();
+            case JAILED -> {
+                if (!context.block().epoch().isAfter(account.jailed())) {
+                    throw StakingFailures.UNJAIL_TOO_EARLY.reject();
+                }
+                checkMayEnter(context, account);
+            }
+        }
+        return wait(context, account, ValidatorStatus.UNJAILING);
+    }
+
+    private static Result rotate(StakingContext context, RotateKey rotate) {
+        ValidatorAccount account = validator(context);
+        if (account.status() == ValidatorStatus.JAILED_FOR_GOOD) {
+            throw banned();
+        }
+        Keys keys = account.keys().orElseThrow();
+        if (keys.next().isPresent()) {
+            throw StakingFailures.ROTATION_PENDING.reject();
+        }
+        PublicKey key = rotate.newKey();
+        if (ConsensusKeys.owner(context.state(), key).isPresent()) {
+            throw StakingFailures.NEW_KEY_TAKEN.reject();
+        }
+        context.chargeSignatures(3); // the new key and both proofs
+        SignatureScheme votes = context.rules().votes();
+        if (!votes.isCanonicalKey(key)) {
+            throw StakingFailures.INVALID_NEW_KEY.reject();
+        }
+        byte[] statement = KeyProofs.rotation(context.rules().chain(), account.account(), keys.current(), key);
+        if (!votes.verify(keys.current(), statement, rotate.byOld()) || !votes.verify(key, statement, rotate.byNew())) {
+            throw StakingFailures.INVALID_ROTATION_PROOF.reject();
+        }
+        ConsensusKeys.bind(context.state(), key, account.account());
+        // validators.md, Change: with the next set, so rotation is never equivocation
+        account.with(new Keys(keys.current(), Optional.of(key))).store(context.state());
+        return new StakingResult.Rotating(key);
+    }
+
+    /** The sender's account, which must be or have been a validator's. */
+    private static ValidatorAccount validator(StakingContext context) {
+        return ValidatorAccount.find(context.state(), context.sender())
+                .filter(found -> found.keys().isPresent())
+                .orElseThrow(() -> StakingFailures.NOT_A_VALIDATOR.reject());
+    }
+
+    private static Result wait(StakingContext context, ValidatorAccount account, ValidatorStatus status) {
+        long place = ActivationQueue.join(context.state(), account.account(), ActivationQueue.Purpose.PLACE);
+        account.waiting(status, place).store(context.state());
+        return new StakingResult.Queued(place);
+    }
+
+    private static void checkMayEnter(StakingContext context, ValidatorAccount account) {
+        if (account.stake().units() < 1) {
+            throw StakingFailures.NO_STAKE.reject();
+        }
+        if (ActivationQueue.of(context.state()).isFull()) {
+            throw StakingFailures.LINE_FULL.reject(ActivationQueue.LIMIT);
+        }
+    }
+
+    // validators.md, Change: a jailing binds the stake's account
+    private static RejectedException banned() {
+        return StakingFailures.SENDER_JAILED_FOR_GOOD.reject();
+    }
+
+    private static RejectedException jailed() {
+        return StakingFailures.JAILED.reject();
+    }
+
+    private static RejectedException pending() {
+        return StakingFailures.ACTIVATION_PENDING.reject();
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorate.chain.store;
+
+import io.quorate.chain.module.Encoding;
+import java.util.Optional;
+import io.quorate.chain.state.Space;
+import java.nio.charset.StandardCharsets;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.chain.module.Table;
+/** The state keys of modules' entries: the byte 'M', then {@code module/table/key} in UTF-8. */
+public final class TableKeys {
+    private TableKeys() {}
+
+    /**
+     * The state key of an entry.
+     *
+     * @throws IllegalArgumentException if the key is too long or has an unpaired surrogate
+     */
+    public static StateKey of(Table<?> table, String key) {
+        String path = table.module() + "/" + table.name() + "/" + key;
+        byte[] bytes = Encoding.utf8(path);
+        if (bytes.length - (path.length() - key.length()) > Table.MAX_KEY_BYTES) {
+            throw new IllegalArgumentException("a key of " + table + " has at most " + Table.MAX_KEY_BYTES + " bytes");
+        }
+        return Space.TABLE.key(bytes);
+    }
+
+    /** The state key of an entry; empty if no table can have this key. */
+    public static Optional<StateKey> find(Table<?> table, String key) {
+        try {
+            return Optional.of(of(table, key));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The {@code module/table/key} of a state key; empty if it is no entry of a table. */
+    public static Optional<String> path(StateKey key) {
+        return Space.TABLE.isOf(key)
+                ? Optional.of(new String(key.toBytes(), 1, key.length() - 1, StandardCharsets.UTF_8))
+                : Optional.empty();
+    }
+
+    static StateKey indexPage(Table<?> table, long number) {
+        return Space.TABLE_INDEX.key(Encoding.utf8(table + "/" + number));
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.chain.store;
+
+import io.quorate.chain.module.Encoding;
+import com.google.protobuf.Message;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.chain.module.Store;
+import io.quorate.chain.module.Table;
+/** One module's access to an overlay. Not thread-safe. */
+public class TableStore extends TableReader implements Store {
+    private final Overlay state;
+    private final ModuleSchema<?, ?, ?, ?> owner;
+
+    public TableStore(Overlay state, ModuleSchema<?, ?, ?, ?> owner) {
+        super(state);
+        this.state = state;
+        this.owner = owner;
+    }
+
+    @Override
+    public final <V extends Message> void put(Table<V> table, String key, V value) {
+        StateKey entry = writableKey(table, key);
+        if (value.getSerializedSize() > Table.MAX_VALUE_BYTES) {
+            throw new IllegalArgumentException("a value of " + table + " has at most " + Table.MAX_VALUE_BYTES + " bytes");
+        }
+        if (table.isSorted() && state.get(entry).isEmpty()) {
+            new SortedIndex(state, table).add(key);
+        }
+        state.put(entry, Encoding.encode(value));
+    }
+
+    @Override
+    public final void delete(Table<?> table, String key) {
+        StateKey entry = writableKey(table, key);
+        if (table.isSorted() && state.get(entry).isPresent()) {
+            new SortedIndex(state, table).remove(key);
+        }
+        state.delete(entry);
+    }
+
+    private StateKey writableKey(Table<?> table, String key) {
+        if (!owner.tables().contains(table)) {
+            throw new IllegalArgumentException(
+                    "module " + owner.name() + " cannot write " + table + ": its schema does not list this table");
+        }
+        return TableKeys.of(table, key);
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorate.ledger.quorum;
+
+import io.quorate.chain.module.CallContext;
+import io.quorate.ledger.decisions.DecisionWriter;
+import java.time.Duration;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.chain.module.ReadContext;
+import io.quorate.chain.module.RejectedException;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Decisions;
+import io.quorate.ledger.decisions.Elector;
+import io.quorate.ledger.decisions.Opening;
+import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.decisions.Instance;
+import io.quorate.protocol.types.BlockTime;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Executes OpenDecision and PruneDecision. See ledger.md, Decisions. Checks are in the order of {@link QuorumFailures}.
+ */
+final class OpeningRules {
+    private OpeningRules() {}
+
+    static QuorumResult open(CallContext context, OpenDecision operation) {
+        DecisionRules rules = operation.rules();
+        // Otherwise anyone could register a listed id later and vote.
+        List<Instance> listed = rules.electorate().instances().stream()
+                .map(id -> InstanceRules.registered(context, id))
+                .toList();
+        List<Elector> electors = listed.stream()
+                .map(instance -> new Elector(
+                        instance.id(),
+                        VotingWeights.of(context, rules.weighting(), instance.key()),
+                        rules.electorate().groupOf(instance.id())))
+                .toList();
+        Decisions.find(context, operation.decision()).ifPresent(known -> {
+            throw taken(context, operation, known);
+        });
+        check(context, rules, electors);
+        Quotas.charge(context, 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
+        Decision decision = open(context, operation.decision(), rules, electors);
+        new DecisionWriter(context).save(decision);
+        return new QuorumResult.Opened(
+                decision.topic(),
+                decision.rules().totalInstances(),
+                decision.rules().required());
+    }
+
+    private static RejectedException taken(CallContext context, OpenDecision operation, Decision known) {
+        if (!known.rules().agreesWith(operation.rules())) {
+            return QuorumFailures.OTHER_RULES.reject();
+        }
+        return known.status(context.time()).isClosed()
+                ? QuorumFailures.TOPIC_CLOSED.reject()
+                : QuorumFailures.ALREADY_OPENED.reject();
+    }
+
+    private static void check(CallContext context, DecisionRules rules, List<Elector> electors) {
+        Optional<BlockTime> deadline = rules.ballot() instanceof BallotRule.Secret secret
+                ? Optional.of(secret.commits())
+                : rules.ballot().end();
+        if (deadline.filter(time -> !time.isAfter(context.time())).isPresent()) {
+            throw QuorumFailures.DEADLINE_PASSED.reject();
+        }
+        BigInteger weight = electors.stream()
+                .map(elector -> BigInteger.valueOf(elector.weight()))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+        if (!electors.isEmpty() && weight.signum() == 0) {
+            throw QuorumFailures.NO_WEIGHT.reject();
+        }
+        if (weight.compareTo(BigInteger.valueOf(Rules.MAX_WEIGHT)) > 0) {
+            throw QuorumFailures.WEIGHT_LIMIT.reject();
+        }
+    }
+
+    static Decision open(CallContext context, String topic, DecisionRules rules) {
+        return open(context, topic, rules, List.of());
+    }
+
+    private static Decision open(CallContext context, String topic, DecisionRules rules, List<Elector> electors) {
+        Opening opening = new Opening(
+                context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
+                context.sender(),
+                context.height(),
+                context.time(),
+                context.transactionId());
+        Quotas.updateTotals(context, totals -> totals.setDecisions(opening.number() + 1));
+        Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening);
+        QuorumEvents.emit(context, QuorumEvents.DECISION_OPENED, decision, "opener", context.sender().toHex());
+        return decision;
+    }
+
+    // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
+    static QuorumResult prune(CallContext context, PruneDecision operation) {
+        Decision decision = decision(context, operation.decision());
+        if (!decision.opening().opener().equals(context.sender())) {
+            throw QuorumFailures.NOT_OPENER.reject();
+        }
+        if (decision.pruned()) {
+            throw QuorumFailures.ALREADY_PRUNED.reject();
+        }
+        Duration retention = Duration.ofMillis(context.settings(QuorumProto.Settings.class).getRetentionMillis());
+        BlockTime now = context.time();
+        Optional<BlockTime> from = decision.closedFrom(now)
+                .map(closed -> closed.plus(retention));
+        if (from.isEmpty()) {
+            throw QuorumFailures.DECISION_STILL_OPEN.reject();
+        }
+        if (from.get().isAfter(now)) {
+            throw QuorumFailures.VOTES_RETAINED.reject(from.get().millis());
+        }
+        Decision closed = decision;
+        if (decision.closing().isEmpty()) {
+            // The deadline has passed, but no block has closed the decision yet.
+            closed = new DecisionEnd(context).expire(decision);
+        }
+        new DecisionUpkeep(context).prune(closed);
+        QuorumEvents.emit(context, QuorumEvents.DECISION_PRUNED, closed);
+        return new QuorumResult.Pruned(closed.topic());
+    }
+
+    /** The decision on a topic, which must have one. */
+    static Decision decision(ReadContext context, String topic) {
+        return Decisions.find(context, topic).orElseThrow(() -> QuorumFailures.NO_SUCH_DECISION.reject());
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.ledger.quorum;
+
+import io.quorate.chain.module.CallContext;
+import io.quorate.ledger.decisions.DecisionWriter;
+import io.quorate.ledger.decisions.Elector;
+import io.quorate.ledger.ballots.Origins;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Decisions;
+import io.quorate.ledger.decisions.Electorate;
+import java.util.Optional;
+
+/**
+ * Executes CastVote, the vote in an open ballot. See ledger.md, Decisions. Checks are in the order of {@link
+ * FailureCode}.
+ */
+final class VoteRules {
+    private VoteRules() {}
+
+    static QuorumResult cast(CallContext context, CastVote vote) {
+        Optional<Decision> known = Decisions.find(context, vote.decision());
+        check(context, vote, known);
+        charge(context, vote, known.isEmpty());
+        // ledger.md, Transactions: a first vote opens a decision with the defaults
+        Decision decision = known.orElseGet(
+                () -> OpeningRules.open(context, vote.decision(), DecisionRules.ofFirst(totalOf(vote))));
+        Decision counted = new DecisionWriter(context).cast(decision, elector(context, decision, vote.instanceId()), vote.value(), Origins.of(context));
+        return counted(context, counted, vote.instanceId(), vote.value(), known.isEmpty() && opensAndCloses(vote));
+    }
+
+    /** Emits the event of a counted vote and closes the decision if the vote settles it. */
+    static QuorumResult counted(CallContext context, Decision counted, String instance, String value, boolean uncharged) {
+        QuorumEvents.emit(context, QuorumEvents.VOTE_CAST, counted, "instanceId", instance, "value", value);
+        Decision after = new DecisionEnd(context).settle(counted, uncharged);
+        return new QuorumResult.Voted(
+                after.topic(),
+                after.voteCount(),
+                after.rules().required(),
+                after.status(context.time()),
+                after.result(context.time()));
+    }
+
+    private static void check(CallContext context, CastVote vote, Optional<Decision> decision) {
+        InstanceRules.checkOwner(context, vote.instanceId());
+        vote.totalInstances().filter(total -> !Electorate.isSize(total)).ifPresent(total -> {
+            throw QuorumFailures.INVALID_TOTAL.reject(total);
+        });
+        decision.ifPresent(opened -> checkOpened(context, vote, opened));
+    }
+
+    private static void checkOpened(CallContext context, CastVote vote, Decision decision) {
+        // ledger.md, Decisions: a later, different total fails; an omitted one agrees with what is fixed
+        int fixed = decision.rules().totalInstances();
+        if (vote.totalInstances().filter(total -> total != fixed).isPresent()) {
+            throw QuorumFailures.OTHER_TOTAL.reject(fixed);
+        }
+        if (decision.rules().isSecret()) {
+            throw QuorumFailures.BALLOT_IS_SECRET.reject();
+        }
+        checkTakesVotes(context, decision);
+        elector(context, decision, vote.instanceId());
+        if (hasVoted(context, decision, vote.instanceId())) {
+            throw QuorumFailures.ALREADY_VOTED.reject(vote.instanceId());
+        }
+    }
+
+    static boolean hasVoted(CallContext context, Decision decision, String instance) {
+return Decisions.ballot(context, decision, instance).isPresent();
+}
+
+    static void checkTakesVotes(CallContext context, Decision decision) {
+        if (decision.status(context.time()).isClosed()) {
+            throw QuorumFailures.DECISION_CLOSED.reject();
+        }
+    }
+
+    /** The instance as an elector, which it must be. */
+    static Elector elector(CallContext context, Decision decision, String instance) {
+        return Decisions.elector(context, decision, instance).orElseThrow(() -> QuorumFailures.NOT_IN_ELECTORATE.reject(instance));
+    }
+
+    private static void charge(CallContext context, CastVote vote, boolean opens) {
+        long bytes = Charges.of(vote.instanceId(), vote.value()) + (opens ? Charges.of(vote.decision()) : 0);
+        Quotas.charge(context, 0, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
+    }
+
+    /** The first vote on a decision with one elector also closes it, so it never counts as open. */
+    private static boolean opensAndCloses(CastVote vote) {
+        return totalOf(vote) == 1;
+    }
+
+    private static int totalOf(CastVote vote) {
+        return vote.totalInstances().orElse(DecisionRules.DEFAULT_TOTAL);
+    }
+}

@@ -1,0 +1,25 @@
+package io.quorate.ledger;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Compares lines with a golden file, which {@code -Dgolden.write=true} rewrites. */
+final class Golden {
+    private Golden() {}
+
+    static void check(String name, List<String> lines) {
+        Path file = Path.of("src/test/resources/io/quorate/ledger", name);
+        try {
+            if (Boolean.getBoolean("golden.write")) {
+                Files.write(file, lines);
+            }
+            assertThat(lines).containsExactlyElementsOf(Files.readAllLines(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

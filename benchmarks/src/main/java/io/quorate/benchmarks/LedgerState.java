@@ -1,6 +1,7 @@
 package io.quorate.benchmarks;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
@@ -8,7 +9,6 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
-import io.quorate.chain.module.Operation;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -65,7 +65,20 @@ final class LedgerState {
      * @param outsiders number of accounts with the same stake outside the validator set
      */
     LedgerState(int validators, int outsiders) {
-        this.genesis = new Genesis(new ChainId(Sha256.hash(bytes("benchmark"))), "benchmark", true, new BlockTime(0), ED25519.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofHours(1), new BlockLimits(4 << 20, MAX_BLOCK_TRANSACTIONS), IntStream.range(0, validators).mapToObj(LedgerState::member).toList()).withStaking(new Staking(
+        this.genesis = new Genesis(
+                        new ChainId(Sha256.hash(bytes("benchmark"))),
+                        "benchmark",
+                        true,
+                        new BlockTime(0),
+                        ED25519.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        Duration.ofHours(1),
+                        new BlockLimits(4 << 20, MAX_BLOCK_TRANSACTIONS),
+                        IntStream.range(0, validators)
+                                .mapToObj(LedgerState::member)
+                                .toList())
+                .withStaking(new Staking(
                         Staking.DEFAULT.equivocationPenalty(),
                         Staking.DEFAULT.invalidProposalPenalty(),
                         true,
@@ -73,7 +86,8 @@ final class LedgerState {
                         IntStream.range(0, outsiders)
                                 .mapToObj(
                                         number -> new Staking.Allotment(key(outsider(number)), new VotingPower(STAKE)))
-                                .toList())).withModules(Ledger.SPECS);
+                                .toList()))
+                .withModules(Ledger.SPECS);
         this.set = genesis.validators();
         this.ledger = Ledger.chain(genesis, ED25519, ED25519);
         apply(ledger.genesis(genesis).changes());

@@ -1,16 +1,16 @@
 package io.quorate.benchmarks;
 
-import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -51,7 +51,8 @@ final class ValidatorOperations {
     static Operation grant(int number) {
         int grant = number / GRANTERS;
         byte[] id = ByteBuffer.allocate(16).putInt(grant).array();
-        return new StakingOperation.GrantStake(Bytes.of(id), LedgerState.key(LedgerState.outsider(grant)), new VotingPower(1));
+        return new StakingOperation.GrantStake(
+                Bytes.of(id), LedgerState.key(LedgerState.outsider(grant)), new VotingPower(1));
     }
 
     /** Evidence that a validator proposed a block with too many transactions, in the first epoch. */

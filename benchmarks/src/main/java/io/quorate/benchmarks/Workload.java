@@ -1,20 +1,20 @@
 package io.quorate.benchmarks;
 
-import io.quorate.ledger.quorum.QuorumModule;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.ledger.ballots.Commitment;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumModule;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -334,7 +334,9 @@ public enum Workload {
                         new QuorumOperation.CastVote(
                                 instance(number % MOST), closed(number / VOTES), "value", Optional.of(majority))))
                 .toList());
-        state.advanceTo(state.time().plus(Duration.ofMillis(QuorumModule.SCHEMA.settings().getRetentionMillis())).plus(Duration.ofSeconds(1)));
+        state.advanceTo(state.time()
+                .plus(Duration.ofMillis(QuorumModule.SCHEMA.settings().getRetentionMillis()))
+                .plus(Duration.ofSeconds(1)));
     }
 
     /** The instance that cast the first vote, which opened the decision. */
@@ -352,8 +354,8 @@ public enum Workload {
                 QuorumKind.MAJORITY,
                 Weighting.EQUAL,
                 new BallotRule.Secret(COMMITS, COMMITS.plus(Duration.ofHours(1))));
-        state.run(
-                transactions(state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
+        state.run(transactions(
+                state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
     }
 
     private static Operation commit(LedgerState state, int number) {

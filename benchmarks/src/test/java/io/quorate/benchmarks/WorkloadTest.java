@@ -2,8 +2,8 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.state.Space;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;

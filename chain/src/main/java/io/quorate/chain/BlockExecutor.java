@@ -1,25 +1,26 @@
 package io.quorate.chain;
 
-import java.util.ArrayList;
-import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.chain.slashing.SlashRecords;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.EpochEnd;
-import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.port.Application.Execution;
-import java.util.List;
-import io.quorate.chain.state.Overlay;
 import io.quorate.chain.staking.PastSets;
 import io.quorate.chain.staking.Production;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.chain.slashing.SlashRecords;
-import io.quorate.protocol.types.Staking;
-import io.quorate.protocol.port.StateChanges;
+import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
-import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.chain.work.WorkMeter;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.chain.window.TransactionWindow;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.chain.work.WorkMeter;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Executes one block under its work limit: see ledger.md, Work. Proposers and validators take the same steps, and no step
  * depends on a later transaction. So a block that ends before the first transaction that does not fit is valid.
@@ -79,10 +80,13 @@ final class BlockExecutor {
     Execution finish(Staking staking) {
         Scope scope = new Scope(state, WorkMeter.unlimited());
         TransactionWindow.advance(scope.state(), block.time(), included);
-        ValidatorSet next = block.lastOfEpoch() ? new EpochEnd(scope.state(), block, staking, scope.events()).run() : block.validators();
+        ValidatorSet next = block.lastOfEpoch()
+                ? new EpochEnd(scope.state(), block, staking, scope.events()).run()
+                : block.validators();
         scope.events().forEach(scope.meter()::charge);
         close(scope, true);
-        return new Execution(StateTree.update(state), new StateChanges(state.changes()), results, events, next, totalWork);
+        return new Execution(
+                StateTree.update(state), new StateChanges(state.changes()), results, events, next, totalWork);
     }
 
     private void close(Scope scope, boolean apply) {

@@ -1,39 +1,40 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.port.Application;
-import java.util.ArrayList;
-import io.quorate.protocol.types.BlockTime;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.ChainProto;
-import io.quorate.chain.staking.ChainRules;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.quorate.protocol.types.Evidence;
 import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.staking.StakingRules;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.chain.work.Price;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.Message;
-import io.quorate.chain.module.Operation;
 import java.util.Optional;
-import io.quorate.chain.state.Overlay;
-import io.quorate.chain.work.Price;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.chain.module.RejectedException;
 import java.util.Set;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.chain.staking.StakingRules;
-import io.quorate.protocol.port.StateChanges;
-import io.quorate.chain.state.StateTree;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionId;
-import io.quorate.chain.window.TransactionWindow;
-import io.quorate.protocol.ingress.Verifier;
+import java.util.function.Consumer;
+
 /**
  * Executes blocks: replay protection, staking and slashing, and the calls of the modules that genesis names. Stateless and
  * thread-safe: all data is in the states passed to it.
@@ -57,22 +58,11 @@ public final class Chain implements Application {
     /** Refusal: a block has more than {@link Application#MAX_ACCUSATIONS} transactions with evidence. */
     public static final String TOO_MANY_ACCUSATIONS = "TOO_MANY_ACCUSATIONS";
 
-
-
     /** Refusal: the transactions of a block exceed its work limit. */
     public static final String BLOCK_WORK_EXCEEDED = "BLOCK_WORK_EXCEEDED";
 
     /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
     public static final String TOO_LONG = "TOO_LONG";
-
-
-
-
-
-
-
-
-
 
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
@@ -88,6 +78,7 @@ public final class Chain implements Application {
 
     private final ChainRules rules;
     private final Router router;
+    private final ModuleSchemas schemas;
 
     /** The outcome of a query. */
     public sealed interface Answer {
@@ -104,14 +95,26 @@ public final class Chain implements Application {
      * @param transactions the scheme of transactions
      * @throws IllegalArgumentException if a module is missing, has a reserved name or code, or its settings are malformed
      */
-    public Chain(Genesis genesis, List<? extends ChainModule<?, ?, ?, ?>> modules, SignatureScheme votes, SignatureScheme transactions, ModuleErrors errors) {
-        this.rules = new ChainRules(genesis.chain(), genesis.restart().map(Genesis.Restart::chain), genesis.staking(), votes, Verifier.of(genesis, votes, transactions));
+    public Chain(
+            Genesis genesis,
+            List<? extends ChainModule<?, ?, ?, ?>> modules,
+            SignatureScheme votes,
+            SignatureScheme transactions,
+            ModuleErrors errors) {
+        this.rules = new ChainRules(
+                genesis.chain(),
+                genesis.restart().map(Genesis.Restart::chain),
+                genesis.staking(),
+                votes,
+                Verifier.of(genesis, votes, transactions));
         this.router = new Router(rules, genesis.modules(), modules, errors);
+        this.schemas =
+                ModuleSchemas.of(router.hosts().stream().map(ModuleHost::schema).toList());
     }
 
     /** The schemas of the modules that this chain runs. */
     public ModuleSchemas schemas() {
-        return ModuleSchemas.of(router.hosts().stream().map(ModuleHost::schema).toList());
+        return schemas;
     }
 
     /**
@@ -123,11 +126,18 @@ public final class Chain implements Application {
     public Execution genesis(Genesis genesis) {
         Optional<Genesis.Restart> restart = genesis.restart();
         if (restart.isPresent()) {
-            return new Execution(restart.get().stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0);
+            return new Execution(
+                    restart.get().stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0);
         }
         Overlay state = StakingRules.firstEntries(genesis);
         router.hosts().forEach(host -> host.initialize(state));
-        return new Execution(StateTree.update(state), new StateChanges(state.changes()), List.of(), List.of(), genesis.validators(), 0);
+        return new Execution(
+                StateTree.update(state),
+                new StateChanges(state.changes()),
+                List.of(),
+                List.of(),
+                genesis.validators(),
+                0);
     }
 
     /**
@@ -140,7 +150,8 @@ public final class Chain implements Application {
         try {
             return router.host(module)
                     .map(host -> host.query(new Scope(state), height, time, request))
-                    .orElseGet(() -> new Answer.Refused(new Refusal(ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
+                    .orElseGet(() -> new Answer.Refused(new Refusal(
+                            ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
         } catch (RejectedException e) {
             return new Answer.Refused(refusal(e));
         }
@@ -201,7 +212,8 @@ public final class Chain implements Application {
                     EXPIRY_TOO_FAR, transaction + " expires more than an hour after the time of the block"));
         }
         if (transaction.size() > Transaction.MAX_BYTES
-                && (transaction.size() > rules.verifier().maxAccusationBytes() || check(transaction, operation -> {}).isPresent())) {
+                && (transaction.size() > rules.verifier().maxAccusationBytes()
+                        || check(transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
         }
         if (TransactionWindow.knows(parent, transaction.id())) {
@@ -231,7 +243,8 @@ public final class Chain implements Application {
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            return Optional.of(new Refusal(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
+            return Optional.of(
+                    new Refusal(ChainFailures.MALFORMED_OPERATION.code(), "malformed operation: " + e.getMessage()));
         } catch (RejectedException e) {
             return Optional.of(refusal(e));
         }
@@ -239,13 +252,17 @@ public final class Chain implements Application {
 
     /** Only evidence may exceed the normal length: it may contain the longest normal transaction, or two certificates. */
     private static Refusal tooLong(Transaction transaction) {
-        return new Refusal(TOO_LONG, transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
+        return new Refusal(
+                TOO_LONG, transaction + " has " + transaction.size() + " bytes, at most " + Transaction.MAX_BYTES);
     }
 
     @Override
     public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
         Map<String, List<ByteString>> calls = new LinkedHashMap<>();
-        Optional<Refusal> invalid = check(transaction, operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>()).add(operation.getCall()));
+        Optional<Refusal> invalid = check(
+                transaction,
+                operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>())
+                        .add(operation.getCall()));
         if (invalid.isPresent()) {
             // It would fail, but stay on every disk.
             return invalid;
@@ -259,7 +276,6 @@ public final class Chain implements Application {
         }
     }
 
-
     /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
     @Override
     public byte[] accusation(Evidence evidence) {
@@ -271,7 +287,6 @@ public final class Chain implements Application {
         return SubmitEvidence.isAloneIn(transaction);
     }
 
-
     /**
      * Refuses evidence that is useless on this state: of a future epoch, too old, or of a fault that was already
      * punished.
@@ -282,11 +297,9 @@ public final class Chain implements Application {
             EvidenceRules.check(state, time, evidence);
             return Optional.empty();
         } catch (RejectedException e) {
-            return Optional.of(
-                    refusal(e));
+            return Optional.of(refusal(e));
         }
     }
-
 
     private static Refusal refusal(RejectedException rejection) {
         return new Refusal(rejection.failure().code(), rejection.getMessage());

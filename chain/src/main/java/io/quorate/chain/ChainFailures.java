@@ -1,17 +1,25 @@
 package io.quorate.chain;
 
-import java.util.ArrayList;
 import io.quorate.chain.module.FailureReason;
+import java.util.ArrayList;
 import java.util.List;
+
 /** The failures that a call of any module may have. No module may declare these codes. */
 public final class ChainFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
-    public static final FailureReason MALFORMED_OPERATION = reason("MALFORMED_OPERATION", 0, "the operation cannot be decoded, or a field is outside its limits");
-    public static final FailureReason EVIDENCE_NOT_ALONE = reason("MALFORMED_OPERATION", 1, "evidence must be the only operation of its transaction");
-    public static final FailureReason WORK_LIMIT_EXCEEDED = reason("WORK_LIMIT_EXCEEDED", 0, "the transaction needs more than {} units of work: split it into smaller transactions");
-    public static final FailureReason UNKNOWN_MODULE = reason("UNKNOWN_MODULE", 0, "the chain has no module of this name");
-    public static final FailureReason MODULE_ERROR = reason("MODULE_ERROR", 0, "the module threw an unexpected exception: see the log of a node");
+    public static final FailureReason MALFORMED_OPERATION =
+            reason("MALFORMED_OPERATION", 0, "the operation cannot be decoded, or a field is outside its limits");
+    public static final FailureReason EVIDENCE_NOT_ALONE =
+            reason("MALFORMED_OPERATION", 1, "evidence must be the only operation of its transaction");
+    public static final FailureReason WORK_LIMIT_EXCEEDED = reason(
+            "WORK_LIMIT_EXCEEDED",
+            0,
+            "the transaction needs more than {} units of work: split it into smaller transactions");
+    public static final FailureReason UNKNOWN_MODULE =
+            reason("UNKNOWN_MODULE", 0, "the chain has no module of this name");
+    public static final FailureReason MODULE_ERROR =
+            reason("MODULE_ERROR", 0, "the module threw an unexpected exception: see the log of a node");
 
     private ChainFailures() {}
 

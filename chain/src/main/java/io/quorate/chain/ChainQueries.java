@@ -1,27 +1,28 @@
 package io.quorate.chain;
 
-import io.quorate.chain.window.Absence;
-import io.quorate.chain.staking.ActivationForecast;
-import java.util.ArrayList;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.chain.staking.ConsensusKeys;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.chain.staking.Grant;
-import java.util.List;
-import java.util.Optional;
-import io.quorate.chain.window.Periods;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
-import java.util.SortedMap;
-import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.chain.staking.ActivationForecast;
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.Grant;
 import io.quorate.chain.staking.StakeTotals;
-import io.quorate.protocol.port.StateKey;
-import io.quorate.chain.state.StateTree;
-import io.quorate.protocol.types.TransactionId;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.state.StateTree;
+import io.quorate.chain.window.Absence;
+import io.quorate.chain.window.Periods;
+import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.TransactionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
 /**
  * Reads validators, penalties and proofs from a state. As thread-safe as the state. Each call reads a bounded number of
  * entries, except {@link #absence}.

@@ -1,28 +1,29 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.chain.module.CallContext;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Height;
-import io.quorate.chain.module.Identifiers;
-import java.util.Map;
 import com.google.protobuf.Message;
-import java.util.Optional;
-import java.util.OptionalLong;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.ReadContext;
-import java.util.SortedMap;
+import io.quorate.chain.module.WriteContext;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.chain.store.TableStore;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import java.util.TreeMap;
-import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.chain.module.WriteContext;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /** The contexts that a module gets. Each adds to the one before. */
 final class ModuleContexts {
     private ModuleContexts() {}
@@ -41,35 +42,35 @@ final class ModuleContexts {
             this.time = time;
         }
 
-    @Override
-    public Height height() {
-        return height;
-    }
+        @Override
+        public Height height() {
+            return height;
+        }
 
-    @Override
-    public BlockTime time() {
-        return time;
-    }
+        @Override
+        public BlockTime time() {
+            return time;
+        }
 
-    @Override
-    public ChainId chain() {
-        return host.rules().chain();
-    }
+        @Override
+        public ChainId chain() {
+            return host.rules().chain();
+        }
 
-    @Override
-    public Optional<ChainId> previousChain() {
-        return host.rules().previousChain();
-    }
+        @Override
+        public Optional<ChainId> previousChain() {
+            return host.rules().previousChain();
+        }
 
-    @Override
-    public <S extends Message> S settings(Class<S> type) {
-        return type.cast(host.settings());
-    }
+        @Override
+        public <S extends Message> S settings(Class<S> type) {
+            return type.cast(host.settings());
+        }
 
-    @Override
-    public long workLeft() {
-        return scope.meter().left();
-    }
+        @Override
+        public long workLeft() {
+            return scope.meter().left();
+        }
     }
 
     static class OfBlock extends OfQuery implements WriteContext {
@@ -90,7 +91,8 @@ final class ModuleContexts {
             sorted.forEach((field, value) -> {
                 Identifiers.require("the name of an event's field", field);
                 if (Encoding.utf8(value).length > MAX_EVENT_VALUE_BYTES) {
-                    throw new IllegalArgumentException("an event's field has at most " + MAX_EVENT_VALUE_BYTES + " bytes");
+                    throw new IllegalArgumentException(
+                            "an event's field has at most " + MAX_EVENT_VALUE_BYTES + " bytes");
                 }
             });
             Event event = new Event(host.schema().name() + "." + name, sorted);
@@ -98,17 +100,24 @@ final class ModuleContexts {
             scope.events().add(event);
         }
 
-    @Override
-    public OptionalLong stake(PublicKey account) {
-        return ValidatorAccount.find(scope.state(), account).map(found -> OptionalLong.of(found.stake().units())).orElse(OptionalLong.empty());
-    }
+        @Override
+        public OptionalLong stake(PublicKey account) {
+            return ValidatorAccount.find(scope.state(), account)
+                    .map(found -> OptionalLong.of(found.stake().units()))
+                    .orElse(OptionalLong.empty());
+        }
 
-    @Override
-    public long effectiveWeight(PublicKey account) {
-        return ValidatorAccount.find(scope.state(), account)
- // A jailed validator stays in the set until the epoch ends.
- .filter(found -> found.status() == ValidatorStatus.ACTIVE || found.status() == ValidatorStatus.LEAVING).flatMap(ValidatorAccount::keys).flatMap(keys -> validators.indexOf(keys.current())).map(index -> validators.get(index).leaderWeight()).orElse(0L);
-    }
+        @Override
+        public long effectiveWeight(PublicKey account) {
+            return ValidatorAccount.find(scope.state(), account)
+                    // A jailed validator stays in the set until the epoch ends.
+                    .filter(found ->
+                            found.status() == ValidatorStatus.ACTIVE || found.status() == ValidatorStatus.LEAVING)
+                    .flatMap(ValidatorAccount::keys)
+                    .flatMap(keys -> validators.indexOf(keys.current()))
+                    .map(index -> validators.get(index).leaderWeight())
+                    .orElse(0L);
+        }
     }
 
     static final class OfCall extends OfBlock implements CallContext {
@@ -119,14 +128,14 @@ final class ModuleContexts {
             this.transaction = transaction;
         }
 
-    @Override
-    public PublicKey sender() {
-        return transaction.sender();
-    }
+        @Override
+        public PublicKey sender() {
+            return transaction.sender();
+        }
 
-    @Override
-    public TransactionId transactionId() {
-        return transaction.id();
-    }
+        @Override
+        public TransactionId transactionId() {
+            return transaction.id();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.chain;
 
 import io.quorate.chain.module.ChainModule;
+
 /** Observes the unexpected exceptions of modules, of which a block holds only a code. It must not throw or block. */
 @FunctionalInterface
 public interface ModuleErrors {

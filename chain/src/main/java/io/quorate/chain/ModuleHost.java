@@ -1,31 +1,36 @@
 package io.quorate.chain;
 
-import java.util.AbstractList;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.BlockTime;
 import com.google.protobuf.ByteString;
-import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.staking.ChainRules;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.types.Height;
-import java.util.List;
 import com.google.protobuf.Message;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.protocol.types.ModuleSpec;
-import java.util.Objects;
-import io.quorate.chain.state.Overlay;
-import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
-import java.util.function.Supplier;
+import io.quorate.chain.staking.ChainRules;
+import io.quorate.chain.state.Overlay;
 import io.quorate.chain.store.TableReader;
 import io.quorate.chain.store.TableStore;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
 /**
  * Calls one module. Whatever the module throws leaves as a {@link RejectedException}, except the faults of the machine: an
  * {@link Error} and a failed read of the state pass through. Thread-safe.
  */
 record ModuleHost<S extends Message, C extends Message, R extends Message, Q extends Message>(
-        ChainModule<S, C, R, Q> module, ModuleSchema<S, C, R, Q> schema, S settings, ChainRules rules, ModuleErrors errors) {
+        ChainModule<S, C, R, Q> module,
+        ModuleSchema<S, C, R, Q> schema,
+        S settings,
+        ChainRules rules,
+        ModuleErrors errors) {
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleHost<S, C, R, Q> of(
             ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
         ModuleSchema<S, C, R, Q> schema = module.schema();
@@ -36,7 +41,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         try {
             module.initialize(new TableStore(state, schema), settings);
         } catch (IllegalArgumentException | RejectedException e) {
-            throw new IllegalArgumentException("module " + schema.name() + " rejects its settings: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "module " + schema.name() + " rejects its settings: " + e.getMessage(), e);
         } catch (Exception e) {
             throw new IllegalArgumentException("module " + schema.name() + " failed to initialize: " + e, e);
         }
@@ -101,7 +107,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
                 Message answer = module.query(new ModuleContexts.OfQuery(this, scope, height, time), request);
                 return new Chain.Answer.Found(Objects.requireNonNull(answer, "query returned null"));
             } catch (IllegalArgumentException e) {
-                return new Chain.Answer.Refused(new Refusal(Chain.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
+                return new Chain.Answer.Refused(
+                        new Refusal(Chain.MALFORMED_QUERY, "malformed query: " + e.getMessage()));
             }
         });
     }

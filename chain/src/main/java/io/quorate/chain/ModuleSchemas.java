@@ -1,22 +1,24 @@
 package io.quorate.chain;
 
-import java.util.ArrayList;
-import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.module.Failure;
-import io.quorate.protocol.types.Genesis;
-import java.util.List;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.protocol.types.ModuleSpec;
-import java.util.Optional;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.staking.StakingRules;
-import java.util.stream.Stream;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.TransactionResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** The schemas of a chain's modules, including "staking" and "slashing". They need no code of a module. Immutable. */
 public final class ModuleSchemas {
     private final List<ModuleSchema<?, ?, ?, ?>> all;
 
     private ModuleSchemas(List<ModuleSchema<?, ?, ?, ?>> all) {
-        this.all = List.copyOf(all);
+        this.all = all.stream().distinct().toList();
     }
 
     /** These schemas, and the chain's own. */
@@ -35,7 +37,10 @@ public final class ModuleSchemas {
     public ModuleSchemas forGenesis(Genesis genesis) {
         List<ModuleSchema<?, ?, ?, ?>> named = new ArrayList<>();
         for (ModuleSpec spec : genesis.modules()) {
-            spec.jar().ifPresentOrElse(jar -> named.add(SchemaCodec.decode(jar.schema())), () -> find(spec.name()).ifPresent(named::add));
+            spec.jar()
+                    .ifPresentOrElse(
+                            jar -> named.add(SchemaCodec.decode(jar.schema())),
+                            () -> find(spec.name()).ifPresent(named::add));
         }
         return of(named);
     }
@@ -48,6 +53,15 @@ public final class ModuleSchemas {
         return all.stream().filter(schema -> schema.name().equals(module)).findFirst();
     }
 
+    public Stream<Table<?>> tables() {
+        return all.stream().flatMap(schema -> schema.tables().stream());
+    }
+
+    /** A table by its full name, {@code module/table}. */
+    public Optional<Table<?>> table(String name) {
+        return tables().filter(table -> table.toString().equals(name)).findFirst();
+    }
+
     /** The sentence for a failure, also for an unknown one. Safe to print, whoever sent the result. */
     public String message(TransactionResult.Failed failed) {
         Failure failure;
@@ -56,10 +70,13 @@ public final class ModuleSchemas {
         } catch (IllegalArgumentException e) {
             return "this version cannot decode the details of the failure";
         }
-        return Stream.concat(Stream.of(ChainFailures.all()), find(failed.module()).stream().flatMap(schema -> schema.failures().stream()))
+        return Stream.concat(
+                        Stream.of(ChainFailures.all()),
+                        find(failed.module()).stream().flatMap(schema -> schema.failures().stream()))
                 .filter(reason -> reason.matches(failure))
                 .findFirst()
                 .map(reason -> reason.message(failure))
-                .orElseGet(() -> "the module rejected the call" + (failure.details().isEmpty() ? "" : ": " + String.join(", ", failure.printableDetails())));
+                .orElseGet(() -> "the module rejected the call"
+                        + (failure.details().isEmpty() ? "" : ": " + String.join(", ", failure.printableDetails())));
     }
 }

@@ -1,29 +1,31 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.proto.ChainProto;
-import io.quorate.chain.staking.ChainRules;
-import io.quorate.chain.slashing.EvidenceRules;
-import java.util.function.Function;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.chain.module.Operation;
-import java.util.Optional;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.ChainProto;
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingRules;
-import java.util.stream.Stream;
-import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** The modules of a chain by name, with its own two, "staking" and "slashing". Immutable. */
 final class Router {
     /** The chain's own modules, and the prefixes of its events. */
-    private static final List<String> RESERVED = List.of(StakingOperation.MODULE, SubmitEvidence.MODULE, "chain", "epoch", "validator");
+    private static final List<String> RESERVED =
+            List.of(StakingOperation.MODULE, SubmitEvidence.MODULE, "chain", "epoch", "validator");
 
     private final ChainRules rules;
     private final Map<String, ModuleHost<?, ?, ?, ?>> hosts = new LinkedHashMap<>();
@@ -33,7 +35,11 @@ final class Router {
         Result execute(Scope scope, BlockContext block, Transaction transaction);
     }
 
-    Router(ChainRules rules, List<ModuleSpec> specs, List<? extends ChainModule<?, ?, ?, ?>> available, ModuleErrors errors) {
+    Router(
+            ChainRules rules,
+            List<ModuleSpec> specs,
+            List<? extends ChainModule<?, ?, ?, ?>> available,
+            ModuleErrors errors) {
         this.rules = rules;
         if (specs.size() > Chain.MAX_MODULES) {
             throw new IllegalArgumentException("a chain has at most " + Chain.MAX_MODULES + " modules");
@@ -43,9 +49,11 @@ final class Router {
                 throw new IllegalArgumentException("the module name " + spec.name() + " is taken: choose another");
             }
             ChainModule<?, ?, ?, ?> module = available.stream()
-                    .filter(each -> each.schema().name().equals(spec.name()) && each.schema().version() == spec.version())
+                    .filter(each -> each.schema().name().equals(spec.name())
+                            && each.schema().version() == spec.version())
                     .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException("the chain needs version " + spec.version() + " of module " + spec.name() + ", which is not loaded"));
+                    .orElseThrow(() -> new IllegalArgumentException("the chain needs version " + spec.version()
+                            + " of module " + spec.name() + ", which is not loaded"));
             module.schema().failures().forEach(reason -> requireUnreserved(spec, reason.code()));
             hosts.put(spec.name(), ModuleHost.of(module, spec, rules, errors));
         }
@@ -96,12 +104,15 @@ final class Router {
                 return privileged(context -> EvidenceRules.submit(context, call));
             }
             default -> {
-                return host(operation.getModule()).orElseThrow(ChainFailures.UNKNOWN_MODULE::reject).decode(operation.getCall());
+                return host(operation.getModule())
+                        .orElseThrow(ChainFailures.UNKNOWN_MODULE::reject)
+                        .decode(operation.getCall());
             }
         }
     }
 
     private Call privileged(Function<StakingContext, Result> rule) {
-        return (scope, block, transaction) -> rule.apply(new StakingContext(scope.state(), rules, block, transaction, scope.events()));
+        return (scope, block, transaction) ->
+                rule.apply(new StakingContext(scope.state(), rules, block, transaction, scope.events()));
     }
 }

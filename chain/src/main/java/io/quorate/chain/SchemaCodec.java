@@ -1,26 +1,27 @@
 package io.quorate.chain;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import io.quorate.chain.proto.ChainProto;
-import java.util.Deque;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.FailureReason;
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import java.util.function.Function;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.proto.ChainProto;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.Message;
-import io.quorate.chain.module.ModuleSchema;
 import java.util.Optional;
-import io.quorate.chain.module.Table;
 import java.util.TreeMap;
+import java.util.function.Function;
+
 /** Encodes a module's schema as a {@code quorate.chain.Schema}, with the descriptors of its messages. */
 public final class SchemaCodec {
     private SchemaCodec() {}
@@ -40,10 +41,16 @@ public final class SchemaCodec {
                 .setResultType(type.apply(schema.result()))
                 .setQueryType(type.apply(schema.query()));
         for (Table<?> table : schema.tables()) {
-            out.addTablesBuilder().setName(table.name()).setValueType(type.apply(table.prototype())).setSorted(table.isSorted());
+            out.addTablesBuilder()
+                    .setName(table.name())
+                    .setValueType(type.apply(table.prototype()))
+                    .setSorted(table.isSorted());
         }
         for (FailureReason reason : schema.failures()) {
-            out.addFailuresBuilder().setCode(reason.code()).setVariant(reason.variant()).setTemplate(reason.template());
+            out.addFailuresBuilder()
+                    .setCode(reason.code())
+                    .setVariant(reason.variant())
+                    .setTemplate(reason.template());
         }
         return Encoding.embed(out.addAllFiles(files.values()).build());
     }
@@ -55,7 +62,10 @@ public final class SchemaCodec {
 
     private static ChainProto.Schema withOwnFiles(ByteString encoded) {
         ChainProto.Schema schema = Encoding.decode(ChainProto.Schema.getDefaultInstance(), encoded.toByteArray());
-        List<FileDescriptorProto> own = schema.getFilesList().stream().filter(file -> !file.getName().startsWith("google/protobuf/") || !file.getPackage().equals("google.protobuf")).toList();
+        List<FileDescriptorProto> own = schema.getFilesList().stream()
+                .filter(file -> !file.getName().startsWith("google/protobuf/")
+                        || !file.getPackage().equals("google.protobuf"))
+                .toList();
         return schema.toBuilder().clearFiles().addAllFiles(own).build();
     }
 
@@ -76,7 +86,8 @@ public final class SchemaCodec {
         Map<String, Descriptor> types = types(schema.getFilesList());
         Function<String, Message> prototype = name -> Optional.ofNullable(types.get(name))
                 .map(DynamicMessage::getDefaultInstance)
-                .orElseThrow(() -> new IllegalArgumentException("a module's schema lacks a message type that it names"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("a module's schema lacks a message type that it names"));
         return new ModuleSchema<>(
                 schema.getName(),
                 schema.getVersion(),
@@ -84,8 +95,16 @@ public final class SchemaCodec {
                 prototype.apply(schema.getCallType()),
                 prototype.apply(schema.getResultType()),
                 prototype.apply(schema.getQueryType()),
-                schema.getTablesList().stream().<Table<?>>map(table -> new Table<>(schema.getName(), table.getName(), prototype.apply(table.getValueType()), table.getSorted())).toList(),
-                schema.getFailuresList().stream().map(reason -> new FailureReason(reason.getCode(), reason.getVariant(), reason.getTemplate())).toList());
+                schema.getTablesList().stream()
+                        .<Table<?>>map(table -> new Table<>(
+                                schema.getName(),
+                                table.getName(),
+                                prototype.apply(table.getValueType()),
+                                table.getSorted()))
+                        .toList(),
+                schema.getFailuresList().stream()
+                        .map(reason -> new FailureReason(reason.getCode(), reason.getVariant(), reason.getTemplate()))
+                        .toList());
     }
 
     private static Map<String, Descriptor> types(List<FileDescriptorProto> files) {
@@ -93,7 +112,8 @@ public final class SchemaCodec {
         Deque<Descriptor> pending = new ArrayDeque<>();
         for (FileDescriptorProto file : files) {
             FileDescriptor[] imports = file.getDependencyList().stream()
-                    .flatMap(name -> built.stream().filter(each -> each.getName().equals(name)))
+                    .flatMap(
+                            name -> built.stream().filter(each -> each.getName().equals(name)))
                     .toArray(FileDescriptor[]::new);
             try {
                 FileDescriptor descriptor = FileDescriptor.buildFrom(file, imports);

@@ -1,14 +1,15 @@
 package io.quorate.chain;
 
-import java.util.ArrayList;
-import io.quorate.protocol.port.Application.Event;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.quorate.chain.state.Overlay;
+import io.quorate.chain.work.WorkMeter;
+import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.chain.work.WorkMeter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The changes, events and work of one transaction, upkeep call or query. It also remembers a failed read of the state, so
  * that a module cannot turn a storage error into a result by catching it. Not thread-safe.

@@ -1,15 +1,16 @@
 package io.quorate.chain;
 
-import java.util.ArrayList;
-import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.chain.module.Failure;
-import java.util.List;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.work.Price;
 import io.quorate.chain.module.RejectedException;
+import io.quorate.chain.work.Price;
+import io.quorate.chain.work.WorkMeter;
+import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.chain.work.WorkMeter;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Executes one transaction in a scope. All operations are decoded before the first is applied, so a malformed one is
  * reported even if an earlier one would fail, too. The first failure ends the transaction.
@@ -62,7 +63,8 @@ final class TransactionExecutor {
     private TransactionResult apply(List<Router.Call> calls, BlockContext block) {
         List<byte[]> results = new ArrayList<>(calls.size());
         for (current = 0; current < calls.size(); current++) {
-            byte[] result = calls.get(current).execute(scope, block, transaction).encode();
+            byte[] result =
+                    calls.get(current).execute(scope, block, transaction).encode();
             scope.meter().charge(Price.BYTE_WRITTEN, result.length);
             results.add(result);
         }
@@ -70,6 +72,9 @@ final class TransactionExecutor {
     }
 
     private TransactionResult failed(Failure failure) {
-        return failure.toResult(transaction.id(), current, router.moduleOf(transaction.operations().get(current)));
+        return failure.toResult(
+                transaction.id(),
+                current,
+                router.moduleOf(transaction.operations().get(current)));
     }
 }

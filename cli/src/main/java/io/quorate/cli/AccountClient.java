@@ -1,26 +1,33 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.Ledger;
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.receipt.ResultJson;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.rpc.methods.DecisionJson;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -28,7 +35,6 @@ import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,27 +82,28 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
      *
      * @throws OperatorException if the node's proof is refused, or older than the change
      */
-    JsonNode answer(String topic, Done done) throws InterruptedException {
-        ObjectNode answer = CliJson.object()
-                .put("height", done.height())
-                .put("txId", done.id().toString());
+    Changed answer(String topic, Done done) throws InterruptedException {
         if (verifier.isEmpty()) {
-            JsonNode state = client.call("system.get_state", CliJson.object().put("decision", topic));
-            return answer.set("decision", state.path("decision"));
+            State state = client.call("system.get_state", Json.object().put("decision", topic), State.class);
+            return new Changed(RpcClient.required(state.decision()), done.height(), done.id(), state.asOf());
         }
         Outcome.Proven proven = proven(verifier.get(), topic);
-        if (proven.under().height().number() < done.height()) {
+        if (done.height().isAfter(proven.under().height())) {
             throw OperatorException.failure("the transaction is final in block " + done.height()
                     + ", and the node proves the decision " + Quoted.of(topic) + " only as of block "
                     + proven.under().height());
         }
         Decision decision = SecretBallot.decision(topic, proven.claim());
-        return answer.set(
-                "decision", DecisionJson.record(decision, proven.under().time()));
+        BlockHeader block = proven.under();
+        return new Changed(
+                DecisionJson.record(decision, block.time()),
+                done.height(),
+                done.id(),
+                new AsOf(block.height(), block.time(), false));
     }
 
     /** A final, successful transaction. */
-    record Done(TransactionId id, long height, TransactionResult.Ok receipt) {
+    record Done(TransactionId id, Height height, TransactionResult.Ok receipt) {
         /**
          * The result of the transaction's only operation.
          *
@@ -129,20 +136,32 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
      * @throws OperatorException if the transaction fails or is not final in time
      */
     Done perform(Operation... operations) throws InterruptedException {
+        return perform(Ledger.SCHEMAS, operations);
+    }
+
+    /** The schemas of the modules: from genesis if it is known, otherwise as the node reports them. */
+    ModuleSchemas schemas() throws InterruptedException {
+        return verifier.isPresent()
+                ? GenesisFormat.schemas(verifier.get().genesis())
+                : client.typed("module.list", QuorateClient::schemas);
+    }
+
+    /** Like {@link #perform(Operation...)}, for operations of any of these modules. */
+    Done perform(ModuleSchemas schemas, Operation... operations) throws InterruptedException {
         return client.typed("tx.submit", node -> {
             TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(LIFETIME));
             List.of(operations).forEach(builder::add);
             Transaction transaction = builder.sign(account);
             Submission.Final answer = finalized(node, transaction);
-            long height = answer.height().number();
+            Height height = answer.height();
             TransactionResult receipt = answer.receipt();
             if (verifier.isPresent()) {
                 Outcome.Proven proven = execution(node, verifier.get(), transaction);
-                height = proven.under().height().number();
+                height = proven.under().height();
                 receipt = ((Receipt.Execution) proven.claim()).receipt();
             }
             if (receipt instanceof TransactionResult.Failed failed) {
-                throw OperatorException.failure(failed.code() + ": " + Ledger.SCHEMAS.message(failed)
+                throw OperatorException.failure(failed.code() + ": " + schemas.message(failed)
                         + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
             return new Done(transaction.id(), height, (TransactionResult.Ok) receipt);
@@ -194,7 +213,7 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
                 + Instant.ofEpochMilli(transaction.expiry().millis());
     }
 
-    /** What to do about a failure. The ledger's own message is hashed into blocks, so advice is added here. */
+    /** What to do about a failure. A module's sentence names no commands. */
     static String advice(String code, PublicKey sender, List<Operation> operations) {
         boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
                 && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
@@ -204,12 +223,14 @@ record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<R
                 : "";
     }
 
-    /** Executes operations like {@link #perform}, and returns the result as JSON. */
-    ObjectNode submit(Operation... operations) throws InterruptedException {
+    record Submitted(
+            @Doc("the transaction") TransactionId id,
+            @Doc("its block") Height height,
+            @Doc("its result") ResultJson receipt) {}
+
+    /** Executes operations like {@link #perform}, and returns what commands print as JSON. */
+    Submitted submit(Operation... operations) throws InterruptedException {
         Done done = perform(operations);
-        ObjectNode answer = CliJson.object().put("id", done.id().toString()).put("height", done.height());
-        ArrayNode results = answer.putObject("receipt").put("ok", true).putArray("results");
-        done.receipt().results().forEach(result -> results.add(HexFormat.of().formatHex(result)));
-        return answer;
+        return new Submitted(done.id(), done.height(), ResultJson.of(done.receipt()));
     }
 }

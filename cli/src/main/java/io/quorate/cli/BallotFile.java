@@ -4,7 +4,7 @@ import static io.quorate.cli.CliJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.json.Json;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.PrivateFile;
@@ -13,6 +13,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ record BallotFile(
      */
     void store(Path directory) {
         Path file = file(directory, chain, decision, instance);
-        ObjectNode json = CliJson.object()
+        ObjectNode json = Json.object()
                 .put("chain", chain.toString())
                 .put("decision", decision)
                 .put("instance", instance)

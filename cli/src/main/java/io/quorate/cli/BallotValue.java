@@ -37,7 +37,8 @@ final class BallotValue {
             throw OperatorException.usage("--value and --value-file contradict each other: give one of them");
         }
         return value.or(() -> file.map(name -> FileErrors.firstLine(
-                        "cannot read the value from " + name, () -> terminal.read(name, 2 * QuorumOperation.MAX_VOTE_BYTES))))
+                        "cannot read the value from " + name,
+                        () -> terminal.read(name, 2 * QuorumOperation.MAX_VOTE_BYTES))))
                 .orElseGet(() -> ask(terminal));
     }
 

@@ -2,8 +2,6 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** JSON for requests and for {@code --json} output. */
 final class CliJson {
@@ -16,10 +14,6 @@ final class CliJson {
 
     static JsonMapper mapper() {
         return Lazy.MAPPER;
-    }
-
-    static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
     }
 
     static String text(JsonNode node, String member) {

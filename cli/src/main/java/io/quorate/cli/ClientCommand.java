@@ -1,11 +1,10 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
 /** Base class of commands that make one RPC call and print the answer, as JSON or as text. */
-abstract class ClientCommand implements Callable<Integer> {
+abstract class ClientCommand<T extends Record> implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
@@ -15,13 +14,13 @@ abstract class ClientCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    abstract JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException;
+    abstract T ask(RpcClient client, Terminal terminal) throws InterruptedException;
 
-    abstract void show(JsonNode answer, Terminal terminal);
+    abstract void show(T answer, Terminal terminal);
 
     @Override
     public final Integer call() throws InterruptedException {
-        JsonNode answer = ask(node.client(), terminal);
+        T answer = ask(node.client(), terminal);
         if (!node.printed(answer, terminal)) {
             show(answer, terminal);
         }

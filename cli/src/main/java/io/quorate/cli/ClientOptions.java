@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -21,5 +22,9 @@ final class ClientOptions {
             terminal.print(CliJson.pretty(node));
         }
         return json;
+    }
+
+    boolean printed(Record answer, Terminal terminal) {
+        return json && printed(Json.of(answer), terminal);
     }
 }

@@ -25,6 +25,8 @@ enum Command {
     DECISION,
     GATE,
     KV,
+    CALL,
+    QUERY,
     SEND,
     TX,
     RECEIPT,
@@ -49,7 +51,7 @@ enum Command {
 
     /** Whether the command makes and checks so few signatures that loading a native library would take longer. */
     boolean signsLittle() {
-        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -71,6 +73,8 @@ enum Command {
             case DECISION -> new DecisionCommand(terminal);
             case GATE -> new GateCommand(terminal);
             case KV -> new KvCommand(terminal);
+            case CALL -> new CallCommand(terminal);
+            case QUERY -> new QueryCommand(terminal);
             case SEND -> new SendCommand(terminal);
             case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);

@@ -1,9 +1,11 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.QuorateClient;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
+import io.quorate.client.QuorateClient;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Mixin;
                         + " the nonce the vote can't be revealed, and does not count.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate commit --instance sensor-1 --decision budget --value-file vote.txt"})
-final class CommitCommand extends ClientCommand {
+final class CommitCommand extends ClientCommand<Changed> {
     @Mixin
     private final BallotOptions ballot = new BallotOptions();
 
@@ -37,12 +39,12 @@ final class CommitCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
         String decision = ballot.decision();
         String instance = ballot.instance();
         String value = valueOption.read(terminal);
-        var unused =
-                OperatorException.check("", () -> new QuorumOperation.CastVote(instance, decision, value, Optional.empty()));
+        var unused = OperatorException.check(
+                "", () -> new QuorumOperation.CastVote(instance, decision, value, Optional.empty()));
         Optional<AccountClient> account = signing.account(client, terminal);
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
@@ -56,10 +58,11 @@ final class CommitCommand extends ClientCommand {
         }
         return client.call(
                 "system.quorum.commit",
-                CliJson.object()
+                Json.object()
                         .put("instanceId", instance)
                         .put("decision", decision)
-                        .put("commitment", file.commitment().toHex()));
+                        .put("commitment", file.commitment().toHex()),
+                Changed.class);
     }
 
     /** Nothing here proves that the kept ballot is not on the chain, and its salt exists nowhere else. */
@@ -100,12 +103,13 @@ final class CommitCommand extends ClientCommand {
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        JsonNode rules = answer.path("decision").path("rules");
-        terminal.show("committed in block " + answer.path("height").asText() + ": commitment "
-                + answer.path("decision").path("commitCount").asText() + " on " + Quoted.of(ballot.decision()));
+    void show(Changed answer, Terminal terminal) {
+        RulesJson rules = answer.decision().opened().rules();
+        terminal.show("committed in block " + answer.height() + ": commitment "
+                + RpcClient.required(answer.decision().page().commitCount()) + " on " + Quoted.of(ballot.decision()));
         terminal.show("reveal it after "
-                + Instant.ofEpochMilli(rules.path("commitDeadlineMillis").asLong())
+                + Instant.ofEpochMilli(
+                        RpcClient.required(rules.commitDeadlineMillis()).millis())
                 + ": quorate reveal --instance " + ballot.instance() + " --decision " + ballot.decision());
     }
 }

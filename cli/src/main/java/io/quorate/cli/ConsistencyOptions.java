@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.AsOf;
 import io.quorate.client.Consistency;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Height;
@@ -60,14 +60,12 @@ final class ConsistencyOptions {
     }
 
     /** Says on standard error if an answer comes from a stale node. */
-    static JsonNode warnIfStale(JsonNode answer, Terminal terminal) {
-        JsonNode asOf = answer.path("asOf");
-        if (asOf.path("stale").asBoolean()) {
+    static void warnIfStale(AsOf asOf, Terminal terminal) {
+        if (asOf.stale()) {
             terminal.err()
                     .println("quorate: stale read, as of block "
-                            + asOf.path("height").asLong() + " at "
-                            + Instant.ofEpochMilli(asOf.path("timeMillis").asLong()));
+                            + asOf.height() + " at "
+                            + Instant.ofEpochMilli(asOf.timeMillis().millis()));
         }
-        return answer;
     }
 }

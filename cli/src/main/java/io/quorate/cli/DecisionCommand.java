@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.node.config.OperatorException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "decision",
         header = "Show a decision: its rules, its votes, its tally and its result.",
         footer = {"", "Example:", "  quorate decision upgrade-7"})
-final class DecisionCommand extends ClientCommand {
+final class DecisionCommand extends ClientCommand<State> {
     @Parameters(paramLabel = "TOPIC", description = "The decision.")
     private String topic = "";
 
@@ -31,20 +32,19 @@ final class DecisionCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    State ask(RpcClient client, Terminal terminal) throws InterruptedException {
         if (offset < 0) {
             throw OperatorException.usage("--offset " + offset + ": it is 0 or more");
         }
-        JsonNode answer = consistency
+        State answer = consistency
                 .forRead(client)
-                .call(
-                        "system.get_state",
-                        CliJson.object().put("decision", topic).put("offset", offset));
-        return ConsistencyOptions.warnIfStale(answer, terminal);
+                .call("system.get_state", Json.object().put("decision", topic).put("offset", offset), State.class);
+        ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
+        return answer;
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        DecisionText.print(answer.path("decision"), terminal);
+    void show(State answer, Terminal terminal) {
+        DecisionText.print(RpcClient.required(answer.decision()), terminal);
     }
 }

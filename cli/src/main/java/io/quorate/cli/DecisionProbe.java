@@ -1,20 +1,21 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.DecisionPage;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.text.Quoted;
 import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
-import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.rpc.methods.DecisionJson;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Asks a node for a decision, and for a receipt once it is closed.
@@ -33,17 +34,12 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
     /** More than the JSON of the most votes with the longest values. */
     private static final long MAX_CHARACTERS = 64 << 20;
 
-    private static final List<String> LISTS = List.of("votes", "commits", "electors");
-
-    /** What a receipt of a decision does not show, because these are entries of their own. */
-    private static final List<String> UNPROVEN = List.of("votes", "commits", "electors", "tally", "tallyCount");
-
     @Override
     public DecisionWait.Answer ask() throws InterruptedException {
         RpcClient bounded = client.within(client.connection().timeout());
         try {
-            ObjectNode decision = whole(bounded);
-            if (!isClosed(decision)) {
+            DecisionJson decision = whole(bounded);
+            if (!decision.opened().status().isClosed()) {
                 return new DecisionWait.Waiting(Optional.of(decision), progress(decision));
             }
             return receipted ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
@@ -62,51 +58,44 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
     }
 
     /** The decision; with all its votes if it is closed, as only then pages of different snapshots fit together. */
-    private ObjectNode whole(RpcClient bounded) throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode decision = page(bounded, 0);
+    private DecisionJson whole(RpcClient bounded) throws RpcErrorException, IOException, InterruptedException {
+        DecisionJson decision = page(bounded, 0);
         long read = 0;
         long characters = 0;
-        while (isClosed(decision) && decision.hasNonNull("nextOffset")) {
-            long from = decision.path("nextOffset").asLong();
+        while (decision.opened().status().isClosed()
+                && decision.page().nextOffset().isPresent()) {
+            long from = decision.page().nextOffset().orElseThrow();
             if (from <= read || from > Electorate.MAX_SIZE || characters > MAX_CHARACTERS) {
                 throw new IOException("its list of votes has no end");
             }
             read = from;
-            ObjectNode next = page(bounded, from);
+            DecisionJson next = page(bounded, from);
             characters += next.toString().length();
-            for (String name : LISTS) {
-                if (decision.get(name) instanceof ArrayNode list) {
-                    next.path(name).forEach(list::add);
-                }
-            }
-            decision.remove("nextOffset");
-            Optional.ofNullable(next.get("nextOffset")).ifPresent(offset -> decision.set("nextOffset", offset));
+            decision = new DecisionJson(
+                    decision.opened(),
+                    decision.page().followedBy(next.page()),
+                    decision.tally(),
+                    decision.tallyCount(),
+                    decision.ended());
         }
         return decision;
     }
 
-    private ObjectNode page(RpcClient bounded, long offset)
+    private DecisionJson page(RpcClient bounded, long offset)
             throws RpcErrorException, IOException, InterruptedException {
-        ObjectNode parameters = CliJson.object().put("decision", topic).put("offset", offset);
-        if (bounded.tryCall("system.get_state", parameters).get("decision") instanceof ObjectNode decision) {
-            return decision;
-        }
-        throw new IOException("the answer has no decision");
+        ObjectNode parameters = Json.object().put("decision", topic).put("offset", offset);
+        return bounded.tryCall("system.get_state", parameters, State.class)
+                .decision()
+                .orElseThrow(() -> new IOException("the answer has no decision"));
     }
 
-    private static boolean isClosed(ObjectNode decision) {
-        String status = CliJson.text(decision, "status");
-        return Stream.of(Decision.Status.values())
-                .anyMatch(each -> each.isClosed() && each.name().equals(status));
-    }
-
-    private static String progress(ObjectNode decision) {
-        return Quoted.of(CliJson.text(decision, "topic")) + " is " + CliJson.text(decision, "status") + ", votes: "
-                + CliJson.text(decision, "voteCount");
+    private static String progress(DecisionJson decision) {
+        return Quoted.of(decision.opened().topic()) + " is " + decision.opened().status() + ", votes: "
+                + decision.opened().voteCount();
     }
 
     /** Takes what the receipt shows from the receipt, and only the rest from the node's answer. */
-    private DecisionWait.Answer withReceipt(RpcClient bounded, ObjectNode told)
+    private DecisionWait.Answer withReceipt(RpcClient bounded, DecisionJson told)
             throws RpcErrorException, IOException, InterruptedException {
         QuorateClient node = new QuorateClient(bounded.connection());
         About about = new About.Decision(topic);
@@ -128,9 +117,17 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
             return new DecisionWait.Waiting(Optional.empty(), BEHIND);
         }
         Decision shown = SecretBallot.decision(topic, receipt.claim());
-        ObjectNode decision = DecisionJson.record(shown, receipt.proven().time());
-        UNPROVEN.forEach(name -> Optional.ofNullable(told.get(name)).ifPresent(value -> decision.set(name, value)));
-        return isClosed(decision)
+        DecisionJson proven = DecisionJson.record(shown, receipt.proven().time());
+        // The receipt does not prove the lists.
+        DecisionPage lists = new DecisionPage(
+                told.page().votes(),
+                proven.page().commitCount(),
+                told.page().commits(),
+                told.page().electors(),
+                Optional.empty());
+        DecisionJson decision =
+                new DecisionJson(proven.opened(), lists, told.tally(), told.tallyCount(), proven.ended());
+        return decision.opened().status().isClosed()
                 ? new DecisionWait.Closed(decision, Optional.of(receipt))
                 : new DecisionWait.Waiting(Optional.of(decision), BEHIND);
     }

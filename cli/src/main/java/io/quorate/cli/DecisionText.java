@@ -2,12 +2,15 @@ package io.quorate.cli;
 
 import static io.quorate.cli.CliJson.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
+import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,56 +18,64 @@ import java.util.TreeMap;
 final class DecisionText {
     private DecisionText() {}
 
-    static void print(JsonNode decision, Terminal terminal) {
-        JsonNode rules = decision.path("rules");
-        line(terminal, "decision", quoted(decision.path("topic")));
+    static void print(DecisionJson decision, Terminal terminal) {
+        RulesJson rules = decision.opened().rules();
+        line(terminal, "decision", Quoted.of(decision.opened().topic()));
         line(terminal, "status", status(decision));
         line(terminal, "electorate", electorate(decision, rules));
         line(terminal, "quorum", quorum(rules));
         line(terminal, "ballot", ballot(rules));
-        line(terminal, "opened", "in block " + text(decision, "openedHeight") + " by " + text(decision, "opener"));
-        if (decision.has("tally")) {
+        line(
+                terminal,
+                "opened",
+                "in block " + decision.opened().openedHeight() + " by "
+                        + decision.opened().opener());
+        if (decision.tally().isPresent()) {
             line(terminal, "tally", tally(decision));
         }
-        if (decision.path("pruned").asBoolean()) {
-            line(terminal, "votes", text(decision, "voteCount") + ", dropped since (pruned)");
+        if (decision.ended().pruned()) {
+            line(terminal, "votes", decision.opened().voteCount() + ", dropped since (pruned)");
         }
-        decision.path("commits")
+        decision.page()
+                .commits()
+                .orElse(List.of())
                 .forEach(commit -> line(
                         terminal,
                         "commit",
                         String.format(
                                 Locale.ROOT,
                                 "%-20s %-20s block %s, transaction %s",
-                                text(commit, "instanceId"),
-                                commit.path("revealed").asBoolean() ? "revealed" : "sealed",
-                                text(commit, "height"),
-                                text(commit, "txId"))));
-        decision.path("votes")
+                                commit.instanceId(),
+                                commit.revealed() ? "revealed" : "sealed",
+                                commit.height(),
+                                commit.txId())));
+        decision.page()
+                .votes()
+                .orElse(List.of())
                 .forEach(vote -> line(
                         terminal,
                         "vote",
                         String.format(
                                 Locale.ROOT,
                                 "%-20s %-20s %sblock %s, transaction %s",
-                                text(vote, "instanceId"),
-                                quoted(vote.path("value")),
-                                vote.path("weight").asLong() == 1 ? "" : "weight " + text(vote, "weight") + ", ",
-                                text(vote, "height"),
-                                text(vote, "txId"))));
-        if (decision.hasNonNull("nextOffset")) {
+                                vote.instanceId(),
+                                Quoted.of(vote.value()),
+                                vote.weight() == 1 ? "" : "weight " + vote.weight() + ", ",
+                                vote.height(),
+                                vote.txId())));
+        if (decision.page().nextOffset().isPresent()) {
             line(terminal, "more", more(decision));
         }
     }
 
     /** Which entries the answer left out, and the option that shows them. */
-    private static String more(JsonNode decision) {
-        long next = decision.path("nextOffset").asLong();
+    private static String more(DecisionJson decision) {
+        long next = decision.page().nextOffset().orElseThrow();
         List<String> hidden = new ArrayList<>();
-        addHidden(hidden, decision.path("voteCount").asLong() - next, "votes");
-        addHidden(hidden, decision.path("commitCount").asLong() - next, "commits");
-        if (decision.has("electors")) {
-            addHidden(hidden, decision.path("totalInstances").asLong() - next, "electors");
+        addHidden(hidden, decision.opened().voteCount() - next, "votes");
+        addHidden(hidden, decision.page().commitCount().orElse(0) - next, "commits");
+        if (decision.page().electors().isPresent()) {
+            addHidden(hidden, decision.opened().totalInstances() - next, "electors");
         }
         return String.join(", ", hidden) + " not shown: see them with --offset " + next;
     }
@@ -79,76 +90,73 @@ final class DecisionText {
         terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
     }
 
-    /** Quotes text chosen by users, so that it cannot look like our own output. */
-    private static String quoted(JsonNode text) {
-        return Quoted.of(text.asText());
-    }
-
-    private static String status(JsonNode decision) {
-        String status = text(decision, "status");
-        if (decision.hasNonNull("result")) {
-            status += ": " + quoted(decision.path("result"));
+    private static String status(DecisionJson decision) {
+        String status = decision.opened().status().name();
+        if (decision.ended().result().isPresent()) {
+            status += ": " + Quoted.of(decision.ended().result().orElseThrow());
         }
-        return decision.hasNonNull("closedHeight")
-                ? status + " (block " + text(decision, "closedHeight") + ")"
+        return decision.ended().closedHeight().isPresent()
+                ? status + " (block " + decision.ended().closedHeight().orElseThrow() + ")"
                 : status;
     }
 
-    private static String electorate(JsonNode decision, JsonNode rules) {
-        String total = text(rules, "totalInstances");
-        if (text(rules, "electorate").equals("open")) {
+    private static String electorate(DecisionJson decision, RulesJson rules) {
+        int total = rules.totalInstances();
+        if (rules.electorate().equals("open")) {
             return "the first " + total + " instances";
         }
-        if (rules.has("groups")) {
-            return total + " listed in " + text(rules, "groups") + " groups" + groups(decision);
+        if (rules.groups().isPresent()) {
+            return total + " listed in " + rules.groups().orElseThrow() + " groups" + groups(decision);
         }
         List<String> names = new ArrayList<>();
-        decision.path("electors")
-                .forEach(elector -> names.add(text(elector, "instanceId")
-                        + (elector.path("weight").asLong() == 1 ? "" : " (" + text(elector, "weight") + ")")));
+        decision.page()
+                .electors()
+                .orElse(List.of())
+                .forEach(elector ->
+                        names.add(elector.instanceId() + (elector.weight() == 1 ? "" : " (" + elector.weight() + ")")));
         return total + " listed" + (names.isEmpty() ? "" : ": " + String.join(", ", names));
     }
 
-    private static String groups(JsonNode decision) {
+    private static String groups(DecisionJson decision) {
         SortedMap<Integer, String> groups = new TreeMap<>();
-        decision.path("electors")
+        decision.page()
+                .electors()
+                .orElse(List.of())
                 .forEach(elector -> groups.merge(
-                        elector.path("group").asInt(),
-                        text(elector, "instanceId"),
-                        (before, name) -> before + ", " + name));
+                        elector.group().orElse(0), elector.instanceId(), (before, name) -> before + ", " + name));
         return groups.isEmpty() ? "" : ": (" + String.join("), (", groups.values()) + ")";
     }
 
-    private static String quorum(JsonNode rules) {
-        String required = text(rules, "required");
-        if (rules.has("groups")) {
-            return "groups: " + required + " of " + text(rules, "groups") + ", each by " + text(rules, "perGroup")
-                    + " or more votes for the same value";
+    private static String quorum(RulesJson rules) {
+        long required = rules.required();
+        if (rules.groups().isPresent()) {
+            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each by "
+                    + rules.perGroup().orElse(0) + " or more votes for the same value";
         }
-        String kind = text(rules, "quorum").equals("supermajority")
-                ? "supermajority: weight " + required + " of " + text(rules, "totalWeight") + " behind one value"
-                : "majority: " + required + " of " + text(rules, "totalInstances") + " instances must vote";
-        return kind + "; weights: " + text(rules, "weighting");
+        String kind = rules.quorum().equals("supermajority")
+                ? "supermajority: weight " + required + " of " + rules.totalWeight() + " behind one value"
+                : "majority: " + required + " of " + rules.totalInstances() + " instances must vote";
+        return kind + "; weights: " + rules.weighting();
     }
 
-    private static String ballot(JsonNode rules) {
-        if (text(rules, "ballot").equals("secret")) {
-            return "secret; commits until " + time(rules, "commitDeadlineMillis") + ", reveals until "
-                    + time(rules, "revealDeadlineMillis");
+    private static String ballot(RulesJson rules) {
+        if (rules.ballot().equals("secret")) {
+            return "secret; commits until " + time(rules.commitDeadlineMillis()) + ", reveals until "
+                    + time(rules.revealDeadlineMillis());
         }
-        return rules.hasNonNull("deadlineMillis")
-                ? "not secret; deadline " + time(rules, "deadlineMillis")
+        return rules.deadlineMillis().isPresent()
+                ? "not secret; deadline " + time(rules.deadlineMillis())
                 : "not secret";
     }
 
-    private static String time(JsonNode rules, String name) {
-        return Instant.ofEpochMilli(rules.path(name).asLong()).toString();
+    private static String time(Optional<BlockTime> deadline) {
+        return Instant.ofEpochMilli(RpcClient.required(deadline).millis()).toString();
     }
 
-    private static String tally(JsonNode decision) {
+    private static String tally(DecisionJson decision) {
         List<String> tally = new ArrayList<>();
-        decision.path("tally").forEach(each -> tally.add(quoted(each.path("value")) + " " + text(each, "weight")));
-        int more = decision.path("tallyCount").asInt() - tally.size();
+        decision.tally().orElse(List.of()).forEach(each -> tally.add(Quoted.of(each.value()) + " " + each.weight()));
+        int more = decision.tallyCount().orElse(0) - tally.size();
         if (more > 0) {
             tally.add("and " + more + " more values");
         }

@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.DecisionJson;
 import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,10 +24,10 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
     sealed interface Answer {}
 
     /** The decision, with its votes, and with a receipt if one was asked for. */
-    record Closed(JsonNode decision, Optional<Receipt> receipt) implements Answer {}
+    record Closed(DecisionJson decision, Optional<Receipt> receipt) implements Answer {}
 
     /** The decision is still open, or nobody has opened it, or no node can tell. */
-    record Waiting(Optional<JsonNode> decision, String reason) implements Answer {}
+    record Waiting(Optional<DecisionJson> decision, String reason) implements Answer {}
 
     /** The passing of time. */
     interface Clock {
@@ -54,15 +54,15 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
      * @param decision the last that a node told, if any did
      * @param reason why it was still waiting; empty if the decision is closed
      */
-    record Outcome(boolean closed, Optional<JsonNode> decision, Optional<Receipt> receipt, String reason) {
+    record Outcome(boolean closed, Optional<DecisionJson> decision, Optional<Receipt> receipt, String reason) {
         String status() {
-            return decision.map(each -> CliJson.text(each, "status")).orElse("");
+            return decision.map(each -> each.opened().status().name()).orElse("");
         }
 
         /** The value that was decided. */
         Optional<String> result() {
             return decision.filter(each -> closed && status().equals("DECIDED"))
-                    .map(each -> CliJson.text(each, "result"));
+                    .flatMap(each -> each.ended().result());
         }
 
         boolean decided(String value) {
@@ -73,7 +73,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
     /** Waits until the decision is closed or the time is up; without a limit as long as it takes. Asks at least once. */
     Outcome until(Optional<Duration> limit) throws InterruptedException {
         long start = clock.nanos();
-        Optional<JsonNode> known = Optional.empty();
+        Optional<DecisionJson> known = Optional.empty();
         String told = "";
         while (true) {
             Answer answer = question.ask();

@@ -1,9 +1,10 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Registered;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.api.text.Quoted;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
@@ -60,14 +61,14 @@ final class Demonstration {
     }
 
     private void register(int index) throws InterruptedException {
-        ObjectNode parameters = CliJson.object().put("instanceId", instance(index));
+        ObjectNode parameters = Json.object().put("instanceId", instance(index));
         long start = System.nanoTime();
-        JsonNode result = call(at(index), "system.register", parameters);
-        printStep(index, "registers " + instance(index), "in block " + text(result, "height"), start);
+        var result = call(at(index), "system.register", parameters, Registered.class);
+        printStep(index, "registers " + instance(index), "in block " + result.height(), start);
     }
 
     private ObjectNode ballot(int index, String value) {
-        return CliJson.object()
+        return Json.object()
                 .put("instanceId", instance(index))
                 .put("decision", topic)
                 .put("value", value)
@@ -76,17 +77,17 @@ final class Demonstration {
 
     private void vote(int index, String value) throws InterruptedException {
         long start = System.nanoTime();
-        JsonNode result = call(at(index), "system.quorum.vote", ballot(index, value));
-        String outcome = result.hasNonNull("finalDecision")
-                ? "decided: " + Quoted.of(text(result, "finalDecision"))
-                : "vote " + text(result, "voteCount") + ", not decided yet";
+        var result = call(at(index), "system.quorum.vote", ballot(index, value), Voted.class);
+        String outcome = result.finalDecision().isPresent()
+                ? "decided: " + Quoted.of(result.finalDecision().orElseThrow())
+                : "vote " + result.voteCount() + ", not decided yet";
         printStep(index, instance(index) + " votes " + value, outcome, start);
     }
 
     private void voteAfterDecision(int index, String value) throws InterruptedException {
         long start = System.nanoTime();
         try {
-            var unused = at(index).client().tryCall("system.quorum.vote", ballot(index, value));
+            var unused = at(index).client().tryCall("system.quorum.vote", ballot(index, value), Voted.class);
         } catch (RpcErrorException e) {
             printStep(index, instance(index) + " votes " + value, "refused: " + e.getMessage(), start);
             return;
@@ -103,12 +104,13 @@ final class Demonstration {
     }
 
     /** Retries until the validators have connected, because no call can become final before. */
-    private static JsonNode call(ValidatorProcess validator, String method, ObjectNode parameters)
+    private static <T extends Record> T call(
+            ValidatorProcess validator, String method, ObjectNode parameters, Class<T> type)
             throws InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
-                return validator.client().tryCall(method, parameters);
+                return validator.client().tryCall(method, parameters, type);
             } catch (RpcErrorException | IOException e) {
                 if (!validator.isAlive() || System.nanoTime() > end) {
                     throw OperatorException.failure(
@@ -125,15 +127,17 @@ final class Demonstration {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         String result = "";
         while (result.isEmpty() && System.nanoTime() < end) {
-            JsonNode state =
-                    call(validator, "system.get_state", CliJson.object().put("decision", topic));
-            result = text(state.path("decision"), "result");
+            State state = call(validator, "system.get_state", Json.object().put("decision", topic), State.class);
+            result = state.decision().flatMap(found -> found.ended().result()).orElse("");
             if (result.isEmpty()) {
                 TimeUnit.MILLISECONDS.sleep(50);
             } else {
                 terminal.printf(
                         "  %-9s says: %s, decided in block %s",
-                        validator.name(), result, text(state.path("decision"), "decidedHeight"));
+                        validator.name(),
+                        result,
+                        RpcClient.required(
+                                state.decision().flatMap(found -> found.ended().decidedHeight())));
             }
         }
         if (!result.equals("blue")) {

@@ -1,7 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.protocol.types.ChainId;
-import io.quorate.node.config.OperatorException;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
@@ -11,7 +9,9 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
@@ -31,13 +31,13 @@ final class Devnet implements AutoCloseable {
     private final Path directory;
     private final boolean temporary;
     private final SignatureScheme votes;
-private final NewModuleOptions modules;
+    private final NewModuleOptions modules;
     private final List<ValidatorProcess> validators = new ArrayList<>();
     private final FreePorts ports = new FreePorts();
     private boolean closed;
 
     Devnet(Terminal terminal, Path directory, boolean temporary, SignatureScheme votes, NewModuleOptions modules) {
-this.modules = modules;
+        this.modules = modules;
         this.terminal = terminal;
         this.directory = directory;
         this.temporary = temporary;
@@ -58,7 +58,9 @@ this.modules = modules;
             identities.add(identity(i));
         }
         String chain = chain(identities);
-        List<String> jars = modules.copyTo(directory).stream().map(name -> "--module=" + directory.resolve(name)).toList();
+        List<String> jars = modules.copyTo(directory).stream()
+                .map(name -> "--module=" + directory.resolve(name))
+                .toList();
         int bootnodePort = 0;
         for (Identity identity : identities) {
             ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
@@ -71,8 +73,14 @@ this.modules = modules;
                 if (closed) {
                     return;
                 }
-                validators.add(
-                        ValidatorProcess.start(directory, Stream.concat(identity.arguments().stream(), jars.stream()).toList(), identity.name(), chain, own, bootnode));
+                validators.add(ValidatorProcess.start(
+                        directory,
+                        Stream.concat(identity.arguments().stream(), jars.stream())
+                                .toList(),
+                        identity.name(),
+                        chain,
+                        own,
+                        bootnode));
             }
         }
         for (ValidatorProcess validator : validators) {
@@ -114,17 +122,31 @@ this.modules = modules;
     private String chain(List<Identity> identities) {
         for (String name : Chains.NAMES) {
             Genesis known = Chains.load(name);
-            if (modules.isDefault() && known.scheme().equals(votes.id()) && known.members().size() == identities.size()) {
+            if (modules.isDefault()
+                    && known.scheme().equals(votes.id())
+                    && known.members().size() == identities.size()) {
                 return name;
             }
         }
         Genesis model = Chains.load("local");
-        Genesis genesis = new Genesis(model.chain(), "devnet-" + identities.size(), true, model.time(), votes.id(), model.delta(), model.blockInterval(), model.epochDuration(), SchemeOption.widened(model.limits(), votes), identities.stream().map(Identity::member).toList()).withModules(modules.specs());
+        Genesis genesis = new Genesis(
+                        model.chain(),
+                        "devnet-" + identities.size(),
+                        true,
+                        model.time(),
+                        votes.id(),
+                        model.delta(),
+                        model.blockInterval(),
+                        model.epochDuration(),
+                        SchemeOption.widened(model.limits(), votes),
+                        identities.stream().map(Identity::member).toList())
+                .withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
         ChainId id = modules.check(bytes, "devnet").chain();
         Path file = directory.resolve("genesis.json");
         if (Files.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
-            throw OperatorException.usage(directory + " holds a chain with other validators, modules or settings: choose another --base-path");
+            throw OperatorException.usage(directory
+                    + " holds a chain with other validators, modules or settings: choose another --base-path");
         }
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
         terminal.print("  genesis   " + file);

@@ -1,6 +1,9 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.node.config.OperatorException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,9 +47,9 @@ final class DiagnoseCommand implements Callable<Integer> {
                     + MAX_PAUSES * PAUSE_MILLIS / 1_000 + " s to tell whether the chain goes on: ask again after three"
                     + " block intervals; quorate status names who is missing");
         }
-        ObjectNode all = CliJson.object();
-        all.set("health", diagnosis.health());
-        all.set("validators", diagnosis.set());
+        ObjectNode all = Json.object();
+        all.set("health", Json.of(diagnosis.health()));
+        all.set("validators", Json.of(diagnosis.set()));
         all.put("finalizes", diagnosis.finalizes()).put("advice", diagnosis.advice());
         if (!node.printed(all, terminal)) {
             diagnosis.lines().forEach(terminal::show);
@@ -55,6 +58,7 @@ final class DiagnoseCommand implements Callable<Integer> {
     }
 
     private static Diagnosis ask(RpcClient client) throws InterruptedException {
-        return new Diagnosis(client.call("consensus.health"), client.call("consensus.validators"));
+        return new Diagnosis(
+                client.call("consensus.health", Health.class), client.call("consensus.validators", Validators.class));
     }
 }

@@ -1,12 +1,16 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.node.observe.KeyCheck;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.StallDetector;
+import io.quorate.protocol.types.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +18,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Explains a node's health to its operator: whether blocks become final, why not, and what to do.
@@ -22,7 +25,7 @@ import java.util.stream.StreamSupport;
  * @param health answer of {@code consensus.health}
  * @param set answer of {@code consensus.validators}
  */
-record Diagnosis(JsonNode health, JsonNode set) {
+record Diagnosis(Health health, Validators set) {
     /** Reputation of a validator that has led all its blocks, in basis points. */
     private static final int FULL_REPUTATION = 10_000;
 
@@ -36,7 +39,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     /** Whether new blocks become final, and this node takes part as it should. */
     boolean finalizes() {
-        return health.path("finalizing").asBoolean() && !signing().isFault();
+        return health.finalizing() && !signing().isFault();
     }
 
     /**
@@ -45,22 +48,20 @@ record Diagnosis(JsonNode health, JsonNode set) {
      */
     boolean isUnclearSince(Diagnosis first) {
         // A node that is cut off sees the halt a moment before it sees that its peers are silent.
-        boolean mayBeCutOff = is(Progress.STALLED)
-                && hasQuorum()
-                && health.path("sinceFinalizedMillis").asLong() < CUT_OFF_MILLIS;
+        boolean mayBeCutOff = is(Progress.STALLED) && hasQuorum() && health.sinceFinalizedMillis() < CUT_OFF_MILLIS;
         return mayBeCutOff || (finalizes() && !hasQuorum() && height() < first.height() + 2);
     }
 
     private boolean hasQuorum() {
-        return health.path("quorumConnected").asBoolean();
+        return health.quorumConnected();
     }
 
     private long height() {
-        return health.path("finalizedHeight").asLong();
+        return health.finalizedHeight().number();
     }
 
     private NodeSigning signing() {
-        String state = text(health, "signing");
+        String state = health.signing();
         return Arrays.stream(NodeSigning.values())
                 .filter(one -> one.name().equals(state))
                 .findFirst()
@@ -68,8 +69,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean catchesUp() {
-        boolean hasTarget = health.hasNonNull("syncTarget")
-                && (health.path("healthy").asBoolean() || is(Progress.CATCHING_UP) || hasJustStarted());
+        boolean hasTarget =
+                health.syncTarget().isPresent() && (health.healthy() || is(Progress.CATCHING_UP) || hasJustStarted());
         return !finalizes() && !signing().isFault() && (hasTarget || is(Progress.BEHIND));
     }
 
@@ -78,11 +79,11 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private boolean is(Progress progress) {
-        return text(health, "progress").equals(progress.name());
+        return health.progress().equals(progress.name());
     }
 
     private String[] reasonAndAdvice() {
-        return health.path("reason").asText("").split(StallDetector.ADVICE, 2);
+        return health.reason().orElse("").split(StallDetector.ADVICE, 2);
     }
 
     private boolean isLeftBehind() {
@@ -92,7 +93,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     /** Whether the node finalizes and reports no fault of its own, such as a damaged database. */
     boolean isHealthy() {
-        return finalizes() && health.path("healthy").asBoolean();
+        return finalizes() && health.healthy();
     }
 
     String advice() {
@@ -100,7 +101,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
         if (!is(Progress.DISK_STALLED) && !chainAdvice().equals(NOTHING)) {
             steps.add(chainAdvice());
         }
-        health.path("disk").forEach(problem -> steps.add(text(problem, "remedy")));
+        health.disk().forEach(problem -> steps.add(problem.remedy()));
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
     }
 
@@ -112,8 +113,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "ask a running node (--rpc) whether blocks become final";
         }
         if (signing() == NodeSigning.WRONG_KEY) {
-            boolean halted =
-                    !health.path("finalizing").asBoolean() && !missing().isEmpty();
+            boolean halted = !health.finalizing() && !missing().isEmpty();
             return (halted
                             ? "no block becomes final here, so first start " + missing()
                                     + ", or mend the network; then "
@@ -128,12 +128,12 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return "wait: it is catching up; ask again in 15 s, to see whether its peers still have the blocks that it lacks";
         }
         List<String> steps = new ArrayList<>();
-        for (JsonNode banned : health.path("banned")) {
-            steps.add("read in this node's log why it has banned the node of " + name(banned) + " (quorate peers ban "
-                    + text(banned, "peer") + " --time 1s ends the ban)");
+        for (BannedValidator banned : health.banned()) {
+            steps.add("read in this node's log why it has banned the node of "
+                    + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s ends the ban)");
         }
-        if (!health.path("wrongKey").isEmpty()) {
-            steps.add("ask " + names(health.path("wrongKey"))
+        if (!health.wrongKey().isEmpty()) {
+            steps.add("ask " + names(health.wrongKey())
                     + " the same question (--rpc); if its key is lost, see docs/lost-key.md");
         }
         String missing = missing();
@@ -149,20 +149,21 @@ record Diagnosis(JsonNode health, JsonNode set) {
         } else if (!finalizes() && !isExplained) {
             steps.add(cure(missing));
         }
-        if (finalizes() && !health.path("notVoting").isEmpty()) {
-            steps.add("ask " + names(health.path("notVoting")) + " the same question (--rpc), before one more fails");
+        if (finalizes() && !health.notVoting().isEmpty()) {
+            steps.add("ask " + silent() + " the same question (--rpc), before one more fails");
         }
-        for (JsonNode validator : health.path("flooding")) {
+        for (var validator : health.flooding()) {
             // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
-            steps.add("if the flood lasts, tell the operator of " + name(validator)
+            steps.add("if the flood lasts, tell the operator of "
+                    + validator.member().label()
                     + ": its node is faulty, or forwards a flood from its clients or peers");
-            for (JsonNode peer : validator.path("peers")) {
+            for (PeerId peer : validator.peers()) {
                 steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
-                        + peer.asText());
+                        + peer);
             }
         }
-        for (JsonNode wrong : health.path("wrongClocks")) {
-            steps.add("synchronise the clock of " + name(wrong));
+        for (WrongClock wrong : health.wrongClocks()) {
+            steps.add("synchronise the clock of " + wrong.member().label());
         }
         if (isOwnClockWrong()) {
             steps.add("synchronise this machine's clock");
@@ -172,39 +173,41 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     /** The validators that are not connected, for no known reason. */
     private String missing() {
-        Set<String> explained = Stream.concat(nameStream(health.path("banned")), nameStream(health.path("wrongKey")))
+        Set<String> explained = Stream.concat(
+                        health.banned().stream().map(ban -> ban.member().label()),
+                        health.wrongKey().stream().map(NamedValidator::label))
                 .collect(Collectors.toSet());
-        return nameStream(health.path("notConnected"))
+        return health.notConnected().stream()
+                .map(NamedValidator::label)
                 .filter(name -> !explained.contains(name))
                 .collect(Collectors.joining(", "));
     }
 
     /** What to do if no block becomes final. */
     private String cure(String missing) {
-        if (health.path("peers").asInt() == 0 && set.path("validators").size() > 1) {
+        if (health.peers() == 0 && set.validators().size() > 1) {
             return "start the other validators; if they run, see that --bootnodes names"
                     + " the address and peer id of one, that it has the same genesis file, and that no firewall is between them"
                     + " (with --mdns instead: that multicast to UDP port 5353 gets through); the log shows attempts that failed";
         }
         if (!hasQuorum()) {
             return "start " + missing + ", or mend the network between them and this node: "
-                    + (health.path("quorumPower").asLong()
-                            - health.path("connectedPower").asLong())
+                    + (health.quorumPower().units() - health.connectedPower().units())
                     + " more power is needed for a quorum; if machines are lost, see docs/recovery.md";
         }
         if (hasJustStarted()) {
             return "ask again in some seconds";
         }
-        if (health.hasNonNull("syncTarget")) {
+        if (health.syncTarget().isPresent()) {
             return "ask again in 15 s: peers say that they are ahead, and none has sent the block after "
-                    + text(health, "finalizedHeight")
+                    + health.finalizedHeight()
                     + " yet. If that lasts, connect this node to one that keeps all blocks";
         }
         if (signing().isStarting()) {
             return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it."
                     + " A validator that is a quorum alone and has no journal, or has others in its set, may first wait 70 s for blocks of others that have joined";
         }
-        String silent = names(health.path("notVoting"));
+        String silent = silent();
         return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
                 + " the same question (--rpc), and read their logs: a quorum is connected, so most likely one of them has just"
                 + " started and does not sign yet, is far behind, has a full or stalled disk, a wrong clock or another error, or is too slow";
@@ -212,7 +215,7 @@ record Diagnosis(JsonNode health, JsonNode set) {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
-        health.path("disk").forEach(problem -> lines.add("disk        " + text(problem, "problem")));
+        health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("to do       " + advice());
         return lines;
     }
@@ -223,8 +226,8 @@ record Diagnosis(JsonNode health, JsonNode set) {
             return List.of("This node waits for its disk, so it does not see whether blocks become final.");
         }
         if (signing() == NodeSigning.STOPPED) {
-            return List.of("This node is stopped at height " + text(health, "finalizedHeight")
-                    + ", and its data are only read.");
+            return List.of(
+                    "This node is stopped at height " + health.finalizedHeight() + ", and its data are only read.");
         }
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
@@ -234,8 +237,10 @@ record Diagnosis(JsonNode health, JsonNode set) {
         }
         if (catchesUp()) {
             // Here too: the validators may have other keys by now.
-            return List.of("This node catches up: it is at height " + text(health, "finalizedHeight")
-                    + (health.hasNonNull("syncTarget") ? " of " + text(health, "syncTarget") : "")
+            return List.of("This node catches up: it is at height " + health.finalizedHeight()
+                    + (health.syncTarget().isPresent()
+                            ? " of " + health.syncTarget().orElseThrow()
+                            : "")
                     + ", and sees then whether blocks become final.");
         }
         List<String> lines = new ArrayList<>();
@@ -244,60 +249,59 @@ record Diagnosis(JsonNode health, JsonNode set) {
         } else if (signing() == NodeSigning.WRONG_KEY) {
             lines.add("This validator " + signing().text() + ".");
         } else if (finalizes()) {
-            lines.add("Blocks become final: the newest is " + text(health, "finalizedHeight") + ", " + seconds()
-                    + " s old.");
+            lines.add("Blocks become final: the newest is " + health.finalizedHeight() + ", " + seconds() + " s old.");
         } else if (hasJustStarted()) {
             lines.add("This node has just started, and does not see yet whether blocks become final.");
         } else {
             lines.add(hasQuorum() ? "No block becomes final." : "No block becomes final on this node.");
-            lines.add("because     " + health.path("reason").asText("it waits for " + text(health, "waitingFor")));
+            lines.add("because     " + health.reason().orElse("it waits for " + health.waitingFor()));
         }
-        lines.add("power       " + text(health, "connectedPower") + " of "
-                + text(health, "totalPower") + " is connected, a quorum is "
-                + text(health, "quorumPower"));
+        lines.add("power       " + health.connectedPower() + " of "
+                + health.totalPower() + " is connected, a quorum is "
+                + health.quorumPower());
         if (signing() != NodeSigning.SIGNING && !signing().isFault()) {
             lines.add("this node   " + signing().text());
         }
         if (!missing().isEmpty()) {
             lines.add("missing     " + missing());
         }
-        for (JsonNode validator : health.path("wrongKey")) {
-            lines.add("wrong key   " + name(validator) + " runs, but not with the key that the chain names for it");
+        for (var validator : health.wrongKey()) {
+            lines.add("wrong key   " + validator.label() + " runs, but not with the key that the chain names for it");
         }
-        for (JsonNode validator : health.path("banned")) {
-            lines.add("banned      this node refuses " + name(validator) + " for another "
-                    + validator.path("leftMillis").asLong() / 1_000 + " s");
+        for (var validator : health.banned()) {
+            lines.add("banned      this node refuses " + validator.member().label() + " for another "
+                    + validator.leftMillis() / 1_000 + " s");
         }
-        for (JsonNode validator : health.path("notVoting")) {
-            lines.add("silent      " + name(validator) + " is connected, and has not voted for "
-                    + validator.path("silentMillis").asLong() / 1_000 + " s");
+        for (var validator : health.notVoting()) {
+            lines.add("silent      " + validator.member().label() + " is connected, and has not voted for "
+                    + validator.silentMillis() / 1_000 + " s");
         }
-        for (JsonNode validator : health.path("flooding")) {
-            lines.add("flooding    " + name(validator) + " sends " + text(validator, "signaturesPerSecond")
+        for (var validator : health.flooding()) {
+            lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond()
                     + " signatures a second, far more than the chain needs");
         }
-        for (JsonNode validator : health.path("wrongClocks")) {
-            lines.add("clock       that of " + name(validator) + " is "
-                    + offset(validator.path("aheadMillis").asLong()) + " those of most validators");
+        for (var validator : health.wrongClocks()) {
+            lines.add("clock       that of " + validator.member().label() + " is " + offset(validator.aheadMillis())
+                    + " those of most validators");
         }
         if (isOwnClockWrong()) {
-            lines.add("clock       this machine's is "
-                    + offset(health.path("clockAheadMillis").asLong()) + " those of most validators");
+            lines.add(
+                    "clock       this machine's is " + offset(health.clockAheadMillis()) + " those of most validators");
         }
         // validators.md, Faults: inactivity costs reputation, so inactive validators are listed
-        for (JsonNode validator : set.path("validators")) {
-            int reputation = validator.path("reputation").asInt(FULL_REPUTATION);
+        for (var validator : set.validators()) {
+            int reputation = validator.stake().reputation().orElse(FULL_REPUTATION);
             if (reputation < FULL_REPUTATION) {
-                lines.add(
-                        "inactive    " + name(validator) + " led too few of its blocks in an epoch, and leads less now"
-                                + " (reputation " + reputation * 100 / FULL_REPUTATION + "%)");
+                lines.add("inactive    " + validator.member().label()
+                        + " led too few of its blocks in an epoch, and leads less now" + " (reputation "
+                        + reputation * 100 / FULL_REPUTATION + "%)");
             }
         }
         return lines;
     }
 
     private boolean isOwnClockWrong() {
-        return Math.abs(health.path("clockAheadMillis").asLong()) > WRONG_CLOCK_MILLIS;
+        return Math.abs(health.clockAheadMillis()) > WRONG_CLOCK_MILLIS;
     }
 
     private static String offset(long aheadMillis) {
@@ -306,18 +310,14 @@ record Diagnosis(JsonNode health, JsonNode set) {
     }
 
     private String seconds() {
-        return Long.toString(health.path("sinceFinalizedMillis").asLong() / 1_000);
+        return Long.toString(health.sinceFinalizedMillis() / 1_000);
     }
 
-    private static String names(JsonNode members) {
-        return nameStream(members).collect(Collectors.joining(", "));
+    private String silent() {
+        return names(health.notVoting().stream().map(SilentValidator::member).toList());
     }
 
-    private static Stream<String> nameStream(JsonNode members) {
-        return StreamSupport.stream(members.spliterator(), false).map(Diagnosis::name);
-    }
-
-    private static String name(JsonNode member) {
-        return member.path("name").asText("#" + text(member, "index"));
+    private static String names(List<NamedValidator> validators) {
+        return validators.stream().map(NamedValidator::label).collect(Collectors.joining(", "));
     }
 }

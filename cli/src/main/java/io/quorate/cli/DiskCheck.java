@@ -1,11 +1,11 @@
 package io.quorate.cli;
 
 import io.quorate.api.module.LoadedChain;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.StoreCheck;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Genesis;
@@ -31,11 +31,10 @@ final class DiskCheck {
 
     /** Prints the result; false if something is wrong. */
     static boolean run(Terminal terminal, Path path, LoadedChain chain, Optional<Pin> trusted) {
-Genesis genesis = chain.genesis();
+        Genesis genesis = chain.genesis();
         SignatureScheme votes = Chains.votes(genesis);
         try (BasePath base = BasePath.openReadOnly(BasePathOption.existing(path));
-                RocksBlockStore store =
-                        Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = Stores.openReadOnly(base, genesis, RocksLimits.SMALL)) {
             trusted.ifPresent(pin -> TrustedOption.requireIn(store, path, pin));
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);

@@ -1,15 +1,16 @@
 package io.quorate.cli;
 
-import io.quorate.node.snapshot.Stores;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
+import io.quorate.chain.slashing.RecordedEvidence;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.chain.slashing.RecordedEvidence;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Forensics;
 import io.quorate.protocol.evidence.Forensics.Finding;
@@ -183,8 +184,7 @@ final class ForensicsCommand implements Callable<Integer> {
     private static RocksBlockStore open(Path path, Genesis genesis, Deque<AutoCloseable> open) {
         BasePath base = BasePath.openReadOnly(path);
         open.push(base);
-        RocksBlockStore store =
-                Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT);
+        RocksBlockStore store = Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT);
         open.push(store);
         return store;
     }
@@ -237,7 +237,7 @@ final class ForensicsCommand implements Callable<Integer> {
     }
 
     private ObjectNode json(Report report, Genesis genesis, Predicate<Finding> pinned) {
-        ObjectNode node = CliJson.object();
+        ObjectNode node = Json.object();
         ArrayNode forks = node.putArray("forks");
         for (Fork fork : report.forks()) {
             forks.addObject()

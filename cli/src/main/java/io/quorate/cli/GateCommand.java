@@ -1,9 +1,10 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
-import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.Receipt;
@@ -102,13 +103,13 @@ final class GateCommand implements Callable<Integer> {
         outcome.receipt().ifPresent(this::write);
         boolean approved = outcome.decided(expected);
         String verdict = verdict(outcome, approved);
-        ObjectNode answer = CliJson.object()
+        ObjectNode answer = Json.object()
                 .put("approved", approved)
                 .put("timedOut", !outcome.closed())
                 .put("proven", outcome.closed() && verifier.isPresent())
                 .put("pinned", outcome.closed() && trusted.pin().isPresent())
                 .put("verdict", verdict);
-        outcome.decision().ifPresent(decision -> answer.set("decision", decision));
+        outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
             outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));

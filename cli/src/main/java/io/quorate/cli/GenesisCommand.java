@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
-import io.quorate.protocol.types.ModuleSpec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -15,6 +15,7 @@ import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ record GenesisCommand(Terminal terminal) {
                             description = "A development chain of the first N (1 to 6) public keys: alice, bob, ...")
                     Optional<Integer> development,
             @Mixin SchemeOption votes,
-@Mixin NewModuleOptions modules,
+            @Mixin NewModuleOptions modules,
             @Option(names = "--time", paramLabel = "TIME", description = "Of the genesis block. Default: now.")
                     Optional<String> time,
             @Option(names = "--delta", defaultValue = "250ms", description = "Bound on delivery. Default: 250ms.")
@@ -105,9 +106,20 @@ record GenesisCommand(Terminal terminal) {
             throw OperatorException.usage(
                     "genesis new: a chain needs validators: give --validator, or --development N");
         }
-        Genesis genesis = new Genesis(new ChainId(Hash.ZERO), name, forDevelopment, time(time), scheme.id(), duration("--delta", delta), duration("--block-interval", interval), duration("--epoch-duration", epoch.orElse(forDevelopment ? "20s" : EPOCH)), maxBytes.map(bytes -> new BlockLimits(bytes, maxTransactions, maxOperations))
-                        .orElseGet(() -> SchemeOption.widened(
-                                new BlockLimits(MAX_BLOCK_BYTES, maxTransactions, maxOperations), scheme)), members).withModules(modules.specs());
+        Genesis genesis = new Genesis(
+                        new ChainId(Hash.ZERO),
+                        name,
+                        forDevelopment,
+                        time(time),
+                        scheme.id(),
+                        duration("--delta", delta),
+                        duration("--block-interval", interval),
+                        duration("--epoch-duration", epoch.orElse(forDevelopment ? "20s" : EPOCH)),
+                        maxBytes.map(bytes -> new BlockLimits(bytes, maxTransactions, maxOperations))
+                                .orElseGet(() -> SchemeOption.widened(
+                                        new BlockLimits(MAX_BLOCK_BYTES, maxTransactions, maxOperations), scheme)),
+                        members)
+                .withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
         ChainId chain = modules.check(bytes, "genesis new").chain();
         if (out.isEmpty()) {
@@ -157,7 +169,7 @@ record GenesisCommand(Terminal terminal) {
         Genesis genesis = Chains.load(chain);
         VotingPower total = genesis.validators().total();
         if (json) {
-            ObjectNode node = CliJson.object();
+            ObjectNode node = Json.object();
             node.put("chainId", genesis.chain().toString())
                     .put("name", genesis.name())
                     .put("development", genesis.development())
@@ -166,7 +178,7 @@ record GenesisCommand(Terminal terminal) {
                     .put("totalPower", total.units())
                     .put("quorum", total.leastQuorum().units())
                     .put("toleratedByzantine", total.toleratedByzantine().units());
-node.setAll(GenesisFormat.tree(genesis).retain("validators", "staking", "modules", "restart"));
+            node.setAll(GenesisFormat.tree(genesis).retain("validators", "staking", "modules", "restart"));
             terminal.print(CliJson.pretty(node));
             return 0;
         }
@@ -186,7 +198,11 @@ node.setAll(GenesisFormat.tree(genesis).retain("validators", "staking", "modules
         terminal.print("leading     by stake" + (staking.reputation() ? " x reputation" : "")
                 + (staking.age() ? " x age" : ""));
         for (ModuleSpec module : genesis.modules()) {
-            terminal.printf("module      %-12s version %d, %s", module.name(), module.version(), module.jar().map(jar -> "jar SHA-256 " + jar.hash()).orElse("built in"));
+            terminal.printf(
+                    "module      %-12s version %d, %s",
+                    module.name(),
+                    module.version(),
+                    module.jar().map(jar -> "jar SHA-256 " + jar.hash()).orElse("built in"));
         }
         for (Staking.Allotment allotment : staking.allotments()) {
             terminal.printf("allotment   stake %-8s account %s", allotment.stake(), allotment.account());

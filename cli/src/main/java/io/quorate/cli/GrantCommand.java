@@ -2,22 +2,24 @@ package io.quorate.cli;
 
 import static io.quorate.cli.CliJson.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.GrantState;
+import io.quorate.api.rpc.ConsensusAnswers.Voter;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.staking.Grant;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.client.RpcErrorException;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +84,7 @@ final class GrantCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         GrantStake grant = grant();
         RpcClient client = node.client();
-        Optional<JsonNode> state = find(client, grant);
+        Optional<GrantState> state = find(client, grant);
         if (keys.isGiven()) {
             AccountClient signer = new AccountClient(client, keys.account(terminal, scheme.scheme()));
             if (state.isEmpty()
@@ -91,7 +93,7 @@ final class GrantCommand implements Callable<Integer> {
                 state = find(client, grant);
             }
         }
-        JsonNode shown = state.orElseThrow(
+        GrantState shown = state.orElseThrow(
                 () -> OperatorException.failure("no validator has signed this grant: sign it with --base-path DIR"));
         if (!node.printed(shown, terminal)) {
             show(shown);
@@ -113,11 +115,11 @@ final class GrantCommand implements Callable<Integer> {
         return Bytes.of(Arrays.copyOf(hash, Grant.ID_BYTES));
     }
 
-    private static Optional<JsonNode> find(RpcClient client, GrantStake grant) throws InterruptedException {
+    private static Optional<GrantState> find(RpcClient client, GrantStake grant) throws InterruptedException {
         return client.typed("consensus.grant", ignored -> {
             try {
                 return Optional.of(client.tryCall(
-                        "consensus.grant", CliJson.object().put("id", grant.id().toString())));
+                        "consensus.grant", Json.object().put("id", grant.id().toString()), GrantState.class));
             } catch (RpcErrorException e) {
                 if (e.code() == ErrorCode.NOT_FOUND.number()) {
                     return Optional.empty();
@@ -127,32 +129,31 @@ final class GrantCommand implements Callable<Integer> {
         });
     }
 
-    private static boolean isMissing(JsonNode state, PublicKey signer) {
-        boolean executed = state.path("executed").asBoolean();
+    private static boolean isMissing(GrantState state, PublicKey signer) {
+        boolean executed = state.executed();
         return !executed
-                && StreamSupport.stream(state.path("signed").spliterator(), false)
-                        .noneMatch(voter -> text(voter, "account").equals(signer.toHex()));
+                && state.signed().stream().noneMatch(voter -> voter.account().equals(signer));
     }
 
-    private void show(JsonNode state) {
-        if (state.path("executed").asBoolean()) {
+    private void show(GrantState state) {
+        if (state.executed()) {
             terminal.show("granted: account " + account + " has this stake, and may join:"
                     + " quorate validator join --name NAME --base-path DIR --passphrase-file FILE");
             return;
         }
-        terminal.show("a grant of " + stake + " to account " + account + " waits: power " + text(state, "power")
-                + " has signed, and a quorum is " + text(state, "quorumPower"));
-        terminal.show("signed:   " + names(state.path("signed")));
-        terminal.show("missing:  " + names(state.path("missing")));
+        terminal.show("a grant of " + stake + " to account " + account + " waits: power " + state.power()
+                + " has signed, and a quorum is " + state.quorumPower());
+        terminal.show("signed:   " + names(state.signed()));
+        terminal.show("missing:  " + names(state.missing()));
         terminal.show("The operators of the missing ones sign with the same command, until a quorum has:");
         terminal.show("  quorate validator grant --account " + account + " --stake " + stake
                 + (reference.isEmpty() ? "" : " --reference '" + reference + "'")
                 + " --base-path DIR --passphrase-file FILE");
     }
 
-    private static String names(JsonNode voters) {
-        return StreamSupport.stream(voters.spliterator(), false)
-                .map(voter -> voter.has("name") ? text(voter, "name") : "account " + text(voter, "account"))
+    private static String names(List<Voter> voters) {
+        return voters.stream()
+                .map(voter -> voter.name().orElse("account " + voter.account()))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyDescription;
 import io.quorate.crypto.keystore.KeyEntry;
@@ -175,7 +176,7 @@ final class KeyCommand {
     }
 
     private static ObjectNode describe(String name, KeyPurpose purpose, PublicKey key) {
-        ObjectNode node = CliJson.object();
+        ObjectNode node = Json.object();
         node.put("name", name)
                 .put("purpose", purpose.id())
                 .put("publicKey", onChain(purpose, key).toHex());
@@ -195,7 +196,7 @@ final class KeyCommand {
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         Path directory = NodeKeys.directory(basePath);
         Keystore keystore = AccountOptions.keystore(basePath);
-        ArrayNode all = CliJson.object().arrayNode();
+        ArrayNode all = Json.object().arrayNode();
         for (String name : keystore.list()) {
             Optional<KeyDescription> found = keystore.describe(name);
             if (found.isEmpty()) {
@@ -244,7 +245,7 @@ final class KeyCommand {
                     "key inspect: give either --base-path or one of --alice, --bob, --charlie, --dave, --eve,"
                             + " --ferdie");
         }
-        ObjectNode shown = CliJson.object();
+        ObjectNode shown = Json.object();
         if (keys.isPresent()) {
             put(
                     shown,

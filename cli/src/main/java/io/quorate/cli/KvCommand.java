@@ -1,13 +1,13 @@
 package io.quorate.cli;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Value;
+import io.quorate.api.rpc.LedgerAnswers.Written;
+import io.quorate.api.text.Quoted;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvResult;
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.api.text.Quoted;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,13 +36,11 @@ final class KvCommand {
             @Mixin ConsistencyOptions consistency,
             @Parameters(paramLabel = "KEY", description = "The key.") String key)
             throws InterruptedException {
-        JsonNode result = ConsistencyOptions.warnIfStale(
-                consistency
-                        .forRead(node.client())
-                        .call("kv.get", CliJson.object().put("key", key)),
-                terminal);
+        Value result =
+                consistency.forRead(node.client()).call("kv.get", Json.object().put("key", key), Value.class);
+        ConsistencyOptions.warnIfStale(result.asOf(), terminal);
         if (!node.printed(result, terminal)) {
-            terminal.show(result.hasNonNull("value") ? text(result, "value") : "0x" + text(result, "valueHex"));
+            terminal.show(result.value().orElse("0x" + result.valueHex()));
         }
         return 0;
     }
@@ -64,25 +62,21 @@ final class KvCommand {
             throws InterruptedException {
         RpcClient client = node.client();
         Optional<AccountClient> account = signing.account(client, terminal);
-        JsonNode result = account.isPresent()
+        Written result = account.isPresent()
                 ? written(account.get()
                         .perform(OperatorException.check(
                                 "", () -> new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))))
-                : client.call("kv.put", CliJson.object().put("key", key).put("value", value));
+                : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
         if (!node.printed(result, terminal)) {
-            terminal.show((result.path("created").asBoolean() ? "created " : "changed ") + Quoted.of(key) + " in block "
-                    + text(result, "height"));
+            terminal.show(
+                    (result.created() ? "created " : "changed ") + Quoted.of(key) + " in block " + result.height());
         }
         return 0;
     }
 
     /** The result in the format of {@code kv.put}. */
-    private static JsonNode written(AccountClient.Done done) {
+    private static Written written(AccountClient.Done done) {
         KvResult.Put result = done.result(KvResult.Put.class);
-        return CliJson.object()
-                .put("key", result.key())
-                .put("created", result.created())
-                .put("height", done.height())
-                .put("txId", done.id().toString());
+        return new Written(result.key(), result.created(), done.height(), done.id());
     }
 }

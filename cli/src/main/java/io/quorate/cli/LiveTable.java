@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
@@ -76,13 +76,14 @@ final class LiveTable {
         for (int i = 0; i < gauges.size(); i++) {
             ValidatorProcess validator = devnet.validators().get(i);
             try {
-                JsonNode state = validator.client().tryCall("consensus.state", CliJson.object());
-                JsonNode peers = validator.client().tryCall("net.peers", CliJson.object());
+                ConsensusReport state =
+                        validator.client().tryCall("consensus.state", Json.object(), ConsensusReport.class);
+                Peers peers = validator.client().tryCall("net.peers", Json.object(), Peers.class);
                 rows.add(new Row(
                         validator.name(),
-                        text(state, "finalizedHeight"),
-                        text(state, "epoch") + "/" + text(state, "view"),
-                        text(peers, "count"),
+                        state.finalizedHeight().toString(),
+                        state.epoch() + "/" + state.view(),
+                        Integer.toString(peers.count()),
                         gauges.get(i).read(),
                         validator.rpcAddress(),
                         validator.metricsAddress(),

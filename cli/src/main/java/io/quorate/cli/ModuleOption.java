@@ -1,14 +1,18 @@
 package io.quorate.cli;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.Genesis;
-import java.util.List;
-import io.quorate.api.module.LoadedChain;
-import picocli.CommandLine.Option;
 import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Option;
+
 /** The option that names the jars of an existing chain's modules. */
 final class ModuleOption {
-    @Option(names = "--module", paramLabel = "FILE.jar", description = "The jar of a module that the chain's genesis names. May be repeated.")
+    @Option(
+            names = "--module",
+            paramLabel = "FILE.jar",
+            description = "The jar of a module that the chain's genesis names. May be repeated.")
     private List<Path> files = List.of();
 
     LoadedChain load(Genesis genesis) {

@@ -1,38 +1,46 @@
 package io.quorate.cli;
 
-import java.util.ArrayList;
-import io.quorate.chain.module.ChainModule;
-import io.quorate.node.config.Chains;
-import io.quorate.chain.module.Encoding;
-import io.quorate.node.config.FileErrors;
-import java.nio.file.Files;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.node.config.GenesisFile;
-import io.quorate.api.json.Json;
-import io.quorate.ledger.Ledger;
-import java.util.List;
-import io.quorate.api.module.LoadedChain;
-import java.util.Map;
 import com.google.protobuf.Message;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ModuleJar;
-import io.quorate.chain.module.ModuleSchema;
-import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.api.text.Nearest;
-import io.quorate.node.config.OperatorException;
-import picocli.CommandLine.Option;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.quorate.api.module.ProtoJson;
+import io.quorate.api.text.Nearest;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.ledger.Ledger;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
 /** The options that choose the modules of a new chain. */
 final class NewModuleOptions {
     private static final int MAX_SETTINGS_BYTES = 4 << 20;
 
-    @Option(names = "--module", paramLabel = "FILE.jar", description = "Add the modules of a jar to the built-in ones, quorum and kv. It runs without a sandbox. May be repeated.")
+    @Option(
+            names = "--module",
+            paramLabel = "FILE.jar",
+            description =
+                    "Add the modules of a jar to the built-in ones, quorum and kv. It runs without a sandbox. May be repeated.")
     private List<Path> files = List.of();
 
-    @Option(names = "--module-settings", paramLabel = "NAME=JSON", description = "The settings of a module; NAME=@FILE reads them from a file. May be repeated.")
+    @Option(
+            names = "--module-settings",
+            paramLabel = "NAME=JSON",
+            description = "The settings of a module; NAME=@FILE reads them from a file. May be repeated.")
     private Map<String, String> settings = Map.of();
 
     private Optional<List<ModuleJar>> jars = Optional.empty();
@@ -50,7 +58,8 @@ final class NewModuleOptions {
     /** The entries of genesis. */
     List<ModuleSpec> specs() {
         List<ModuleSpec> specs = new ArrayList<>();
-        Ledger.SPECS.forEach(spec -> specs.add(withSettings(spec, Ledger.SCHEMAS.find(spec.name()).orElseThrow())));
+        Ledger.SPECS.forEach(spec ->
+                specs.add(withSettings(spec, Ledger.SCHEMAS.find(spec.name()).orElseThrow())));
         for (ModuleJar jar : jars()) {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();
@@ -63,7 +72,8 @@ final class NewModuleOptions {
         List<String> names = specs.stream().map(ModuleSpec::name).toList();
         for (String name : settings.keySet()) {
             if (!names.contains(name)) {
-                throw OperatorException.usage("--module-settings: there is no module \"" + name + "\"; " + Nearest.hint(name, names));
+                throw OperatorException.usage(
+                        "--module-settings: there is no module \"" + name + "\"; " + Nearest.hint(name, names));
             }
         }
         return specs;
@@ -72,7 +82,8 @@ final class NewModuleOptions {
     /** Checks a new genesis file as a node would, and returns its content. */
     Genesis check(byte[] file, String source) {
         Genesis genesis = GenesisFile.parse(file, source);
-        return OperatorException.check(source + ": ", () -> LoadedChain.of(genesis, jars())).genesis();
+        return OperatorException.check(source + ": ", () -> LoadedChain.of(genesis, jars()))
+                .genesis();
     }
 
     /** Copies the jars into a directory, each named by its hash, and returns their paths relative to it. */
@@ -80,7 +91,8 @@ final class NewModuleOptions {
         List<String> names = new ArrayList<>();
         for (ModuleJar jar : jars()) {
             String name = "module-" + jar.hash().toHex().substring(0, 16) + ".jar";
-            FileErrors.explain("cannot write to " + directory, () -> Files.write(directory.resolve(name), jar.toBytes()));
+            FileErrors.explain(
+                    "cannot write to " + directory, () -> Files.write(directory.resolve(name), jar.toBytes()));
             names.add(name);
         }
         return names;
@@ -92,9 +104,13 @@ final class NewModuleOptions {
             return spec;
         }
         byte[] json = text.startsWith("@")
-                ? FileErrors.explain("cannot read " + text.substring(1), () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
+                ? FileErrors.explain(
+                        "cannot read " + text.substring(1),
+                        () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
-        Message parsed = OperatorException.check("--module-settings " + spec.name() + ": ", () -> schema.decodeSettings(Encoding.embed(ProtoJson.parse(schema.settings(), Json.read(json)))));
+        Message parsed = OperatorException.check(
+                "--module-settings " + spec.name() + ": ",
+                () -> schema.decodeSettings(Encoding.embed(ProtoJson.parse(schema.settings(), Json.read(json)))));
         return new ModuleSpec(spec.name(), spec.version(), Encoding.embed(parsed), spec.jar());
     }
 }

@@ -1,11 +1,12 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Durations;
-import io.quorate.client.QuorateClient;
 import io.quorate.chain.module.Operation;
+import io.quorate.client.QuorateClient;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  quorate open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
             "  quorate open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
         })
-final class OpenCommand extends ClientCommand {
+final class OpenCommand extends ClientCommand<Changed> {
     private static final String EQUAL = "equal";
 
     @Parameters(paramLabel = "TOPIC", description = "What is decided.")
@@ -100,7 +101,7 @@ final class OpenCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
         // Option errors are reported before any node is called.
         check();
         var unused = rules(BlockTime.EPOCH);
@@ -111,7 +112,7 @@ final class OpenCommand extends ClientCommand {
             AccountClient.Done done = account.get().perform(operation);
             return account.get().answer(decision, done);
         }
-        return client.call("system.quorum.open", rules);
+        return client.call("system.quorum.open", rules, Changed.class);
     }
 
     private void check() {
@@ -146,7 +147,7 @@ final class OpenCommand extends ClientCommand {
     }
 
     private ObjectNode rules(BlockTime now) {
-        ObjectNode rules = CliJson.object().put("decision", decision);
+        ObjectNode rules = Json.object().put("decision", decision);
         total.ifPresent(number -> rules.put("totalInstances", number));
         if (!instances.isEmpty()) {
             ArrayNode list = rules.putArray("instances");
@@ -195,8 +196,8 @@ final class OpenCommand extends ClientCommand {
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        terminal.show("opened in block " + answer.path("height").asText());
-        DecisionText.print(answer.path("decision"), terminal);
+    void show(Changed answer, Terminal terminal) {
+        terminal.show("opened in block " + answer.height());
+        DecisionText.print(answer.decision(), terminal);
     }
 }

@@ -1,18 +1,18 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -59,14 +59,17 @@ final class OperationJson {
         return switch (kind) {
             case "registerInstance" -> new QuorumOperation.RegisterInstance(text("instanceId"));
             case "openDecision" -> new QuorumOperation.OpenDecision(text("decision"), rules());
-            case "castVote" -> new QuorumOperation.CastVote(text("instanceId"), text("decision"), text("value"), total());
+            case "castVote" ->
+                new QuorumOperation.CastVote(text("instanceId"), text("decision"), text("value"), total());
             case "commitBallot" ->
                 new QuorumOperation.CommitBallot(text("instanceId"), text("decision"), Hash.of(hex("commitment")));
             case "revealBallot" ->
-                new QuorumOperation.RevealBallot(text("instanceId"), text("decision"), text("value"), Bytes.of(hex("nonce")));
+                new QuorumOperation.RevealBallot(
+                        text("instanceId"), text("decision"), text("value"), Bytes.of(hex("nonce")));
             case "putValue" -> new KvOperation.PutValue(text("key"), utf8(text("value")), expected());
             case "deleteValue" ->
-                new KvOperation.DeleteValue(text("key"), optionalText("expected").map(OperationJson::utf8));
+                new KvOperation.DeleteValue(
+                        text("key"), optionalText("expected").map(OperationJson::utf8));
             case "pruneDecision" -> new QuorumOperation.PruneDecision(text("decision"));
             default ->
                 throw OperatorException.usage(

@@ -1,11 +1,21 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ChainAnswers.BlockPage;
+import io.quorate.api.rpc.ChainAnswers.Certificates;
+import io.quorate.api.rpc.ChainAnswers.FirstBlock;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Faults;
+import io.quorate.api.rpc.ConsensusAnswers.Penalty;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.evidence.Witness;
 import io.quorate.protocol.types.BlockHeader;
@@ -20,7 +30,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +53,7 @@ final class PeerWitness implements Witness {
     private static final long RETRY_DELAY_MILLIS = 500;
 
     private final RpcClient client;
-    private final Optional<JsonNode> head;
+    private final Optional<Head> head;
     /** The node's round at the start. Later certificates are ignored, because the node keeps running. */
     private final Round end;
     /** Certificates of the newest round so far. The next page starts with the same round and repeats them. */
@@ -64,66 +73,69 @@ final class PeerWitness implements Witness {
     PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
         this.remaining = timeout;
         this.client = client.with(Consistency.STALE); // a forked chain has usually halted
-        JsonNode summary =
-                ask("system.get_state", CliJson.object().put("limit", 0)).orElseGet(CliJson::object);
-        if (!summary.path("summary").path("chainId").asText().equals(chain.toString())) {
+        Optional<ChainId> reported = ask("system.get_state", Json.object().put("limit", 0), State.class)
+                .flatMap(State::summary)
+                .map(Totals::chainId);
+        if (!reported.equals(Optional.of(chain))) {
             throw OperatorException.failure(
                     "the node at " + client.shown() + " is of another chain: give the genesis file of its chain");
         }
-        this.head = ask("chain.head", CliJson.object());
+        this.head = ask("chain.head", Json.object(), Head.class);
         if (oldest().isAfter(head().orElse(Height.ZERO))) {
             throw invalidAnswer("it has no block that it says it has");
         }
-        JsonNode state = ask("consensus.state", CliJson.object()).orElseGet(CliJson::object);
-        this.end = parse(() -> Round.of(number(state, "epoch"), number(state, "view")));
+        this.end = ask("consensus.state", Json.object(), ConsensusReport.class)
+                .map(state -> new Round(state.epoch(), state.view()))
+                .orElseThrow(() -> invalidAnswer("it has no state of consensus"));
     }
 
     @Override
     public Optional<Height> head() {
-        return head.map(known -> parse(() -> new Height(number(known, "height"))));
+        return head.map(known -> known.header().height());
     }
 
     @Override
     public Height oldest() {
-        return head.map(known -> parse(() -> new Height(number(known, "oldestHeight"))))
-                .orElse(Height.ZERO);
+        return head.map(Head::oldestHeight).orElse(Height.ZERO);
     }
 
     @Override
     public Optional<BlockHeader> header(Height height) {
-        return ask(
-                        "chain.block",
-                        CliJson.object().put("height", height.number()).put("limit", 0))
-                .map(block -> parse(() -> BlockHeader.fromBytes(bytes(block, "header"))));
+        return ask("chain.block", Json.object().put("height", height.number()).put("limit", 0), BlockPage.class)
+                .map(block -> parse(
+                        () -> BlockHeader.fromBytes(block.header().header().toBytes())));
     }
 
     @Override
     public Optional<Start> epoch(Epoch epoch) {
-        return ask("chain.epoch", CliJson.object().put("epoch", epoch.number()))
+        return ask("chain.epoch", Json.object().put("epoch", epoch.number()), FirstBlock.class)
                 .map(start -> parse(() -> new Start(
-                        new Height(number(start, "height")),
-                        StoredForms.validatorSet(bytes(start, "validators")),
+                        start.height(),
+                        StoredForms.validatorSet(start.validators().toBytes()),
                         proof(start))));
     }
 
-    private static Optional<Proof> proof(JsonNode start) {
-        return start.has("header") && start.has("finalization")
+    private static Optional<Proof> proof(FirstBlock start) {
+        return start.header().isPresent() && start.finalization().isPresent()
                 ? Optional.of(new Proof(
-                        BlockHeader.fromBytes(bytes(start, "header")),
-                        StoredForms.certificate(bytes(start, "finalization"))))
+                        BlockHeader.fromBytes(start.header().orElseThrow().toBytes()),
+                        StoredForms.certificate(
+                                start.finalization().orElseThrow().toBytes())))
                 : Optional.empty();
     }
 
     @Override
     public List<Certificate> certificates(Round from, int limit) {
-        ObjectNode wanted = CliJson.object()
+        ObjectNode wanted = Json.object()
                 .put("epoch", from.epoch().number())
                 .put("view", from.view().number())
                 .put("limit", Math.min(limit, PAGE));
-        JsonNode answer = ask("consensus.certificates", wanted).orElseGet(CliJson::object);
+        Certificates answer =
+                ask("consensus.certificates", wanted, Certificates.class).orElse(new Certificates(List.of()));
         List<Certificate> certificates = new ArrayList<>();
-        for (JsonNode one : answer.path("certificates")) {
-            Certificate certificate = parse(() -> StoredForms.certificate(bytes(one, "certificate")));
+        for (StoredCertificate one : answer.certificates()) {
+            Certificate certificate =
+                    parse(() -> StoredForms.certificate(one.certificate().toBytes()));
             if (certificate.round().isAfter(end)) {
                 break;
             }
@@ -137,15 +149,15 @@ final class PeerWitness implements Witness {
     public List<Evidence> recorded() {
         List<Evidence> recorded = new ArrayList<>();
         for (int offset = 0; offset < MAX_PENALTIES; offset += PENALTIES) {
-            ObjectNode page = CliJson.object()
-                    .put("offset", offset)
-                    .put("limit", PENALTIES)
-                    .put("proofs", true);
-            JsonNode penalties =
-                    ask("consensus.evidence", page).orElseGet(CliJson::object).path("penalties");
-            for (JsonNode penalty : penalties) {
-                if (penalty.has("bytes")) {
-                    recorded.add(parse(() -> StoredForms.evidence(bytes(penalty, "bytes"))));
+            ObjectNode page =
+                    Json.object().put("offset", offset).put("limit", PENALTIES).put("proofs", true);
+            List<Penalty> penalties = ask("consensus.evidence", page, Faults.class)
+                    .map(Faults::penalties)
+                    .orElse(List.of());
+            for (Penalty penalty : penalties) {
+                if (penalty.bytes().isPresent()) {
+                    recorded.add(parse(() ->
+                            StoredForms.evidence(penalty.bytes().orElseThrow().toBytes())));
                 }
             }
             if (penalties.size() < PENALTIES) {
@@ -175,11 +187,11 @@ final class PeerWitness implements Witness {
      * Makes a call; empty if the node has nothing of what was asked for. Retries if the node is busy or unreachable for
      * a moment.
      */
-    private Optional<JsonNode> ask(String method, ObjectNode parameters) {
+    private <T extends Record> Optional<T> ask(String method, ObjectNode parameters, Class<T> type) {
         try {
             for (int left = ATTEMPTS; ; left--) {
                 try {
-                    return Optional.of(call(method, parameters));
+                    return Optional.of(call(method, parameters, type));
                 } catch (RpcErrorException e) {
                     if (e.code() == ErrorCode.NOT_FOUND.number()) {
                         return Optional.empty();
@@ -202,7 +214,7 @@ final class PeerWitness implements Witness {
         }
     }
 
-    private JsonNode call(String method, ObjectNode parameters)
+    private <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
         if (remaining.compareTo(Duration.ZERO) <= 0) {
             throw OperatorException.failure("timeout while reading the node at " + client.shown()
@@ -210,7 +222,7 @@ final class PeerWitness implements Witness {
         }
         long start = System.nanoTime();
         try {
-            return client.within(remaining).tryCall(method, parameters);
+            return client.within(remaining).tryCall(method, parameters, type);
         } finally {
             remaining = remaining.minusNanos(System.nanoTime() - start);
         }
@@ -231,17 +243,5 @@ final class PeerWitness implements Witness {
     private OperatorException invalidAnswer(String why) {
         return OperatorException.failure(
                 "the node at " + client.shown() + " answers what no honest node would: " + why + "; leave it out");
-    }
-
-    private static long number(JsonNode from, String field) {
-        return from.path(field).asLong(-1);
-    }
-
-    private static String text(JsonNode from, String field) {
-        return from.path(field).asText();
-    }
-
-    private static byte[] bytes(JsonNode from, String field) {
-        return HexFormat.of().parseHex(text(from, field));
     }
 }

@@ -1,8 +1,10 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.NodeAnswers.Added;
+import io.quorate.api.rpc.NodeAnswers.Banned;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.api.text.Durations;
 import io.quorate.node.config.OperatorException;
 import java.util.Locale;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  quorate peers add /dns4/node.example.org/tcp/30333/p2p/PEER_ID",
             "  quorate peers ban PEER_ID --time 2h"
         })
-final class PeersCommand extends ClientCommand {
+final class PeersCommand extends ClientCommand<Peers> {
     private final Terminal terminal;
 
     PeersCommand(Terminal terminal) {
@@ -31,32 +33,32 @@ final class PeersCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
-        return client.call("net.peers");
+    Peers ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        return client.call("net.peers", Peers.class);
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        if (answer.path("peers").isEmpty()) {
+    void show(Peers answer, Terminal terminal) {
+        if (answer.peers().isEmpty()) {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
         terminal.show(line("validator", "direction", "height", "received", "sent", "faults", "peer id", "address"));
-        for (JsonNode peer : answer.path("peers")) {
+        for (Peer peer : answer.peers()) {
             terminal.show(line(
-                    peer.path("validator").asText("-"),
-                    text(peer, "direction"),
-                    text(peer, "finalizedHeight"),
-                    bytes(peer.path("bytesIn").asLong()),
-                    bytes(peer.path("bytesOut").asLong()),
-                    text(peer, "faultPoints"),
-                    text(peer, "id"),
-                    text(peer, "address").replace("/p2p/" + text(peer, "id"), "") + StatusText.silence(peer)));
+                    peer.validator().orElse("-"),
+                    peer.direction(),
+                    peer.finalizedHeight(),
+                    bytes(peer.bytesIn()),
+                    bytes(peer.bytesOut()),
+                    peer.faultPoints(),
+                    peer.id(),
+                    peer.address().replace("/p2p/" + peer.id(), "") + StatusText.silence(peer)));
         }
     }
 
-    private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %6s  %-52s %s", (Object[]) parts);
+    private static String line(Object... parts) {
+        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %6s  %-52s %s", parts);
     }
 
     static String bytes(long count) {
@@ -87,15 +89,15 @@ final class PeersCommand extends ClientCommand {
             @Parameters(paramLabel = "ADDRESS", description = "Its address, with its peer id at the end.")
                     String address)
             throws InterruptedException {
-        JsonNode result = node.client().call("net.addPeer", CliJson.object().put("address", address));
+        var result = node.client().call("net.addPeer", Json.object().put("address", address), Added.class);
         if (!node.printed(result, terminal)) {
             terminal.show(
-                    result.path("added").asBoolean()
-                            ? "the node dials " + text(result, "id")
+                    result.added()
+                            ? "the node dials " + result.id()
                                     + ", unless it has banned it: quorate peers shows when it is connected"
                             : "not added: the address is known already, is this node's own, or there are too many");
         }
-        return result.path("added").asBoolean() ? 0 : 1;
+        return result.added() ? 0 : 1;
     }
 
     @Command(
@@ -114,14 +116,14 @@ final class PeersCommand extends ClientCommand {
             throws InterruptedException {
         long seconds = OperatorException.check("--time: \"" + time + "\" ", () -> Durations.parse(time))
                 .toSeconds();
-        JsonNode result =
-                node.client().call("net.ban", CliJson.object().put("peer", peer).put("seconds", seconds));
+        var result =
+                node.client().call("net.ban", Json.object().put("peer", peer).put("seconds", seconds), Banned.class);
         if (!node.printed(result, terminal)) {
             terminal.show(
-                    result.path("banned").asBoolean()
-                            ? "banned " + text(result, "id") + " for " + time
+                    result.banned()
+                            ? "banned " + result.id() + " for " + time
                             : "not banned: it is one of the node's --reserved-nodes");
         }
-        return result.path("banned").asBoolean() ? 0 : 1;
+        return result.banned() ? 0 : 1;
     }
 }

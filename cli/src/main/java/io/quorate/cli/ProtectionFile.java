@@ -1,15 +1,9 @@
 package io.quorate.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -22,19 +16,15 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * A validator's signing history on one chain, to be moved to another machine. Stored as a JSON object.
  */
 record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor, List<Vote> signed) {
     static final String FORMAT = "quorate-signing-history-1";
-
 
     ProtectionFile {
         signed = List.copyOf(signed);
@@ -70,38 +60,73 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
         return highest;
     }
 
-private record Content(
-@Doc("the format of the file") @Values(oneOf = FORMAT) String format,
-@Doc("the chain") ChainId chainId,
-@Doc("the validator's key, if the keystore has it") Optional<PublicKey> validatorPublicKey,
-@Doc("nothing is signed at or below this round") Position floor,
-@Doc("the votes above the floor") List<SignedVote> signed) {}
+    private record Content(
+            @Doc("the format of the file") @Values(oneOf = FORMAT)
+            String format,
 
-private record Position(
-@Doc("of the round") @Values(min = 0) Epoch epoch,
-@Doc("of the round") @Values(min = 0) View view) {static Position of(Round round) { return new Position(round.epoch(), round.view()); }
+            @Doc("the chain") ChainId chainId,
 
-Round toRound() { return new Round(epoch, view); }}
+            @Doc("the validator's key, if the keystore has it")
+            Optional<PublicKey> validatorPublicKey,
 
-private record SignedVote(
-@Doc("of the vote") VoteKind kind,
-Position round,
-@Doc("absent in a nullify") @Values(min = 0) Optional<View> parentView,
-@Doc("absent in a nullify") Optional<BlockId> blockId,
-@Doc("its index in the epoch's set") @Values(min = 0) ValidatorIndex validator,
-@Doc("of the vote") Signature signature) {
-static SignedVote of(Vote vote) { Subject subject = vote.subject();
-Optional<Subject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
-return new SignedVote(subject.kind(), Position.of(subject.round()), ofBlock.map(Subject::parentView), ofBlock.map(Subject::block), vote.validator(), vote.signature()); }
+            @Doc("nothing is signed at or below this round") Position floor,
+            @Doc("the votes above the floor") List<SignedVote> signed) {}
 
-Vote toVote() { boolean nullify = kind == VoteKind.NULLIFY;
-if (parentView.isEmpty() != nullify || blockId.isEmpty() != nullify) { throw new IllegalArgumentException("a vote has parentView and blockId, unless it is a nullify"); }
-return new Vote(nullify ? Subject.nullify(round.toRound()) : new Subject(kind, round.toRound(), parentView.orElseThrow(), blockId.orElseThrow()), validator, signature); }
-}
+    private record Position(
+            @Doc("of the round") @Values(min = 0) Epoch epoch,
+            @Doc("of the round") @Values(min = 0) View view) {
+        static Position of(Round round) {
+            return new Position(round.epoch(), round.view());
+        }
 
+        Round toRound() {
+            return new Round(epoch, view);
+        }
+    }
+
+    private record SignedVote(
+            @Doc("of the vote") VoteKind kind,
+            Position round,
+            @Doc("absent in a nullify") @Values(min = 0) Optional<View> parentView,
+            @Doc("absent in a nullify") Optional<BlockId> blockId,
+
+            @Doc("its index in the epoch's set") @Values(min = 0)
+            ValidatorIndex validator,
+
+            @Doc("of the vote") Signature signature) {
+        static SignedVote of(Vote vote) {
+            Subject subject = vote.subject();
+            Optional<Subject> ofBlock = Optional.of(subject).filter(any -> subject.kind() != VoteKind.NULLIFY);
+            return new SignedVote(
+                    subject.kind(),
+                    Position.of(subject.round()),
+                    ofBlock.map(Subject::parentView),
+                    ofBlock.map(Subject::block),
+                    vote.validator(),
+                    vote.signature());
+        }
+
+        Vote toVote() {
+            boolean nullify = kind == VoteKind.NULLIFY;
+            if (parentView.isEmpty() != nullify || blockId.isEmpty() != nullify) {
+                throw new IllegalArgumentException("a vote has parentView and blockId, unless it is a nullify");
+            }
+            return new Vote(
+                    nullify
+                            ? Subject.nullify(round.toRound())
+                            : new Subject(kind, round.toRound(), parentView.orElseThrow(), blockId.orElseThrow()),
+                    validator,
+                    signature);
+        }
+    }
 
     ObjectNode toJson() {
-        return Json.of(new Content(FORMAT, chain, validator, Position.of(floor), signed.stream().map(SignedVote::of).toList()));
+        return Json.of(new Content(
+                FORMAT,
+                chain,
+                validator,
+                Position.of(floor),
+                signed.stream().map(SignedVote::of).toList()));
     }
 
     /**
@@ -111,6 +136,10 @@ return new Vote(nullify ? Subject.nullify(round.toRound()) : new Subject(kind, r
      */
     static ProtectionFile parse(byte[] bytes) {
         Content content = Json.parse(Json.read(bytes), Content.class);
-        return new ProtectionFile(content.chainId, content.validatorPublicKey, content.floor.toRound(), content.signed.stream().map(SignedVote::toVote).toList());
+        return new ProtectionFile(
+                content.chainId,
+                content.validatorPublicKey,
+                content.floor.toRound(),
+                content.signed.stream().map(SignedVote::toVote).toList());
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import io.quorate.client.About;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.client.About;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate receipt --decision upgrade-7 --out receipt.json",
             "  quorate receipt --key colour > receipt.json",
+            "  quorate receipt --table escrow/holds --key order-1 --out payout.json",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.json"
         })
 final class ReceiptCommand implements Callable<Integer> {
@@ -70,6 +71,12 @@ final class ReceiptCommand implements Callable<Integer> {
         @Option(names = "--key", paramLabel = "KEY", description = "The value of this key.")
         private Optional<String> key = Optional.empty();
 
+        @Option(
+                names = "--table",
+                paramLabel = "MODULE/TABLE",
+                description = "The table that has --key. Default: the key-value store.")
+        private Optional<String> table = Optional.empty();
+
         @Option(names = "--tx", paramLabel = "ID", description = "The transaction with this id.")
         private Optional<String> transaction = Optional.empty();
 
@@ -82,6 +89,9 @@ final class ReceiptCommand implements Callable<Integer> {
         private Optional<String> expiry = Optional.empty();
 
         About about() {
+            if (table.isPresent() && key.isEmpty()) {
+                throw OperatorException.usage("--table needs --key");
+            }
             if (expiry.isPresent() && transaction.isEmpty()) {
                 throw OperatorException.usage("--expiry is of a transaction: give --tx too");
             }
@@ -95,7 +105,7 @@ final class ReceiptCommand implements Callable<Integer> {
                 return new About.Decision(decision.get());
             }
             if (key.isPresent()) {
-                return new About.Key(key.get());
+                return table.isPresent() ? new About.TableEntry(table.get(), key.get()) : new About.Key(key.get());
             }
             String id = transaction.orElse("");
             try {

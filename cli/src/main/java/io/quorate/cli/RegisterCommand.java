@@ -1,9 +1,10 @@
 package io.quorate.cli;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Registered;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.chain.module.Operation;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  quorate register sensor-1",
             "  quorate register sensor-2 --key keystore/sensor-2.json --chain genesis.json"
         })
-final class RegisterCommand extends ClientCommand {
+final class RegisterCommand extends ClientCommand<Registered> {
     @Parameters(paramLabel = "INSTANCE", description = "1 to 64 of A-Z a-z 0-9 . _ -")
     private String instance = "";
 
@@ -33,19 +34,15 @@ final class RegisterCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    Registered ask(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
             Operation operation = operation();
             AccountClient.Done done = account.get().perform(operation);
             QuorumResult.Registered result = done.result(QuorumResult.Registered.class);
-            return CliJson.object()
-                    .put("registered", true)
-                    .put("publicKey", result.publicKey().toHex())
-                    .put("height", done.height())
-                    .put("txId", done.id().toString());
+            return new Registered(true, result.publicKey(), done.height(), done.id());
         }
-        return client.call("system.register", CliJson.object().put("instanceId", instance));
+        return client.call("system.register", Json.object().put("instanceId", instance), Registered.class);
     }
 
     private Operation operation() {
@@ -57,9 +54,7 @@ final class RegisterCommand extends ClientCommand {
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        terminal.show("registered " + instance + " in block "
-                + answer.path("height").asText() + ", key "
-                + answer.path("publicKey").asText());
+    void show(Registered answer, Terminal terminal) {
+        terminal.show("registered " + instance + " in block " + answer.height() + ", key " + answer.publicKey());
     }
 }

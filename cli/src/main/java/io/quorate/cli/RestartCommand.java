@@ -54,8 +54,8 @@ record RestartCommand(Terminal terminal) {
         @Mixin
         private final SnapshotTrustOptions trust = new SnapshotTrustOptions();
 
-    @Mixin
-    private final ModuleOption modules = new ModuleOption();
+        @Mixin
+        private final ModuleOption modules = new ModuleOption();
 
         SnapshotVerifier verifier() {
             return trust.verifier(Chains.load(chain));
@@ -63,7 +63,9 @@ record RestartCommand(Terminal terminal) {
 
         ChainRestart open(SnapshotVerifier verifier, Path scratch) {
             try {
-                return FileErrors.explain("cannot read " + file, () -> ChainRestart.from(file, modules.load(verifier.genesis()), verifier, scratch));
+                return FileErrors.explain(
+                        "cannot read " + file,
+                        () -> ChainRestart.from(file, modules.load(verifier.genesis()), verifier, scratch));
             } catch (IllegalArgumentException e) {
                 throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
             }

@@ -1,11 +1,12 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.client.QuorateClient;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Quoted;
+import io.quorate.client.QuorateClient;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Option;
                         + " deadline, by the chain's time and by this machine's clock.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate reveal --instance sensor-1 --decision budget"})
-final class RevealCommand extends ClientCommand {
+final class RevealCommand extends ClientCommand<Changed> {
     @Mixin
     private final BallotOptions ballot = new BallotOptions();
 
@@ -44,7 +45,7 @@ final class RevealCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
         var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
         Optional<AccountClient> account = signing.account(client, terminal);
         ChainId chain =
@@ -70,13 +71,14 @@ final class RevealCommand extends ClientCommand {
         }
         return client.call(
                 "system.quorum.reveal",
-                CliJson.object()
+                Json.object()
                         .put("instanceId", ballotFile.instance())
                         .put("decision", ballotFile.decision())
                         .put("value", ballotFile.value())
                         .put(
                                 "nonce",
-                                HexFormat.of().formatHex(ballotFile.nonce().toBytes())));
+                                HexFormat.of().formatHex(ballotFile.nonce().toBytes())),
+                Changed.class);
     }
 
     /**
@@ -101,15 +103,16 @@ final class RevealCommand extends ClientCommand {
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        JsonNode decision = answer.path("decision");
-        terminal.show("revealed in block " + text(answer, "height") + ": vote "
-                + text(decision, "voteCount") + " of "
-                + text(decision, "commitCount") + " commitments on " + Quoted.of(ballot.decision()) + "; "
-                + (decision.hasNonNull("result")
-                        ? "decided: " + Quoted.of(text(decision, "result"))
-                        : text(decision, "status").equals("REVEALING")
+    void show(Changed answer, Terminal terminal) {
+        DecisionJson decision = answer.decision();
+        terminal.show("revealed in block " + answer.height() + ": vote "
+                + decision.opened().voteCount() + " of "
+                + RpcClient.required(decision.page().commitCount()) + " commitments on " + Quoted.of(ballot.decision())
+                + "; "
+                + (decision.ended().result().isPresent()
+                        ? "decided: " + Quoted.of(decision.ended().result().orElseThrow())
+                        : decision.opened().status() == Decision.Status.REVEALING
                                 ? "not decided yet"
-                                : "closed: " + text(decision, "status")));
+                                : "closed: " + decision.opened().status()));
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.NodeAnswers.Rotated;
 import picocli.CommandLine.Command;
 
 /** {@code quorate key rotate}: replaces the key of a running validator. */
@@ -14,19 +12,19 @@ import picocli.CommandLine.Command;
                     + " has to be moved or restarted. Back up the keystore afterwards.%n"
         },
         footer = {"", "Example:", "  quorate key rotate"})
-final class RotateCommand extends ClientCommand {
+final class RotateCommand extends ClientCommand<Rotated> {
     RotateCommand(Terminal terminal) {
         super(terminal);
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
-        return client.call("node.rotateKey");
+    Rotated ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        return client.call("node.rotateKey", Rotated.class);
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        terminal.show("final in block " + text(answer, "height") + ": key " + text(answer, "publicKey")
-                + " votes from epoch " + text(answer, "epoch") + " on");
+    void show(Rotated answer, Terminal terminal) {
+        terminal.show("final in block " + answer.height() + ": key " + answer.publicKey() + " votes from epoch "
+                + answer.epoch() + " on");
     }
 }

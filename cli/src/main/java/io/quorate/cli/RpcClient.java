@@ -1,7 +1,7 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
@@ -111,17 +111,23 @@ record RpcClient(RpcConnection connection) {
      *
      * @throws OperatorException if the call fails
      */
-    JsonNode call(String method, ObjectNode parameters) throws InterruptedException {
-        return typed(method, client -> tryCall(method, parameters));
+    <T extends Record> T call(String method, ObjectNode parameters, Class<T> type) throws InterruptedException {
+        return typed(method, client -> tryCall(method, parameters, type));
     }
 
-    JsonNode call(String method) throws InterruptedException {
-        return call(method, CliJson.object());
+    <T extends Record> T call(String method, Class<T> type) throws InterruptedException {
+        return call(method, Json.object(), type);
     }
 
     /** Makes a call. Reports errors of the RPC and of the connection separately. */
-    JsonNode tryCall(String method, ObjectNode parameters) throws RpcErrorException, IOException, InterruptedException {
-        return connection.call(method, parameters, Duration.ZERO);
+    <T extends Record> T tryCall(String method, ObjectNode parameters, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        return new QuorateClient(connection).call(method, parameters, type);
+    }
+
+    /** A member that the answer to this request must have. */
+    static <T> T required(Optional<T> member) {
+        return member.orElseThrow(() -> OperatorException.failure("the node's answer is incomplete: ask another node"));
     }
 
     /** A node's error, with its advice in the words of the command line. */
@@ -155,8 +161,10 @@ record RpcClient(RpcConnection connection) {
         } else if (e instanceof SocketException || e instanceof EOFException) {
             line = "what answers at " + where
                     + " closed the connection, maybe after it took the call: a node does so when it stops or is overloaded; else check --rpc";
+        } else if (String.valueOf(e.getMessage()).startsWith("HTTP status 401")) {
+            line = "authentication failed at " + where + " (HTTP 401): pass a token with --rpc-token-file";
         } else {
-            line = "what answers at " + where + " is no node of ours: " + e.getMessage();
+            line = "invalid response from " + where + ": " + e.getMessage();
         }
         return OperatorException.failure(line, e);
     }

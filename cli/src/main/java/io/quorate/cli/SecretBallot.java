@@ -1,9 +1,12 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.LedgerEntries;
-import io.quorate.client.QuorateClient;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
+import io.quorate.client.QuorateClient;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
@@ -21,27 +24,20 @@ record SecretBallot(String status, BlockTime commitDeadline, BlockTime revealDea
      * @throws OperatorException if there is no such decision, or its ballot is open
      */
     static SecretBallot ask(RpcClient client, String decision) throws InterruptedException {
-        JsonNode state = client.call(
+        DecisionJson state = RpcClient.required(client.call(
                         "system.get_state",
-                        CliJson.object().put("decision", decision).put("limit", 0))
-                .path("decision");
-        JsonNode rules = state.path("rules");
-        if (!rules.path("ballot").asText().equals("secret")) {
+                        Json.object().put("decision", decision).put("limit", 0),
+                        State.class)
+                .decision());
+        RulesJson rules = state.opened().rules();
+        if (!rules.ballot().equals("secret")) {
             throw OperatorException.failure("the ballot on " + Quoted.of(decision) + " is open: see quorate vote");
         }
         return new SecretBallot(
-                state.path("status").asText(),
-                time(rules, "commitDeadlineMillis"),
-                time(rules, "revealDeadlineMillis"),
+                state.opened().status().name(),
+                RpcClient.required(rules.commitDeadlineMillis()),
+                RpcClient.required(rules.revealDeadlineMillis()),
                 client.typed("chain.head", QuorateClient::time));
-    }
-
-    private static BlockTime time(JsonNode rules, String member) {
-        long millis = rules.path(member).asLong(-1);
-        if (millis < 0) {
-            throw OperatorException.failure("the node tells rules without a " + member);
-        }
-        return new BlockTime(millis);
     }
 
     /**

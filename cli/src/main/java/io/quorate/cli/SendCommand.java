@@ -12,7 +12,6 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  echo '[{\"operation\":\"putValue\",\"key\":\"colour\",\"value\":\"blue\",\"absent\":true}]' |",
             "      quorate send --key me/account.json -"
         })
-final class SendCommand extends ClientCommand {
+final class SendCommand extends ClientCommand<AccountClient.Submitted> {
     private static final int MAX_BYTES = 1 << 20;
     /** Strict, because a repeated member or text after the first value would otherwise be ignored silently. */
     private static final ObjectReader STRICT = CliJson.mapper()
@@ -57,7 +56,7 @@ final class SendCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    AccountClient.Submitted ask(RpcClient client, Terminal terminal) throws InterruptedException {
         List<Operation> operations = operations(terminal);
         return signing.account(client, terminal)
                 .orElseThrow(() -> OperatorException.usage("give --key FILE: what is sent is signed here"))
@@ -85,15 +84,15 @@ final class SendCommand extends ClientCommand {
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        terminal.show("final in block " + answer.path("height").asText() + ": transaction "
-                + answer.path("id").asText());
-        answer.path("receipt")
-                .path("results")
+    void show(AccountClient.Submitted answer, Terminal terminal) {
+        terminal.show("final in block " + answer.height() + ": transaction " + answer.id());
+        answer.receipt()
+                .results()
+                .orElseThrow()
                 .forEach(result -> terminal.show("  "
-                        + AccountClient.Done.read(HexFormat.of().parseHex(result.asText()))
+                        + AccountClient.Done.read(result.toBytes())
                                 .map(SendCommand::shown)
-                                .orElseGet(result::asText)));
+                                .orElseGet(result::toString)));
     }
 
     /** A result with the names of its parts. Text chosen by users is quoted. */

@@ -179,7 +179,8 @@ final class SimulateCommand implements Callable<Integer> {
     }
 
     private void checkScheme() {
-        if (!scheme.equals(ChainSettings.SIMULATED) && SignatureSchemes.byId(scheme).isEmpty()) {
+        if (!scheme.equals(ChainSettings.SIMULATED)
+                && SignatureSchemes.byId(scheme).isEmpty()) {
             throw OperatorException.usage("simulate: --scheme: there is no scheme \"" + Nearest.shortened(scheme)
                     + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
         }

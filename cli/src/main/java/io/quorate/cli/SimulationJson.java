@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.report.RoundSummary;
@@ -20,7 +21,7 @@ final class SimulationJson {
 
     static ObjectNode report(
             Scenario scenario, List<RoundSummary> lessons, RunResult runResult, List<Suspect> suspects) {
-        ObjectNode report = CliJson.object();
+        ObjectNode report = Json.object();
         report.set("configuration", configuration(scenario));
         ArrayNode rounds = report.putArray("rounds");
         lessons.forEach(roundSummary -> rounds.add(round(roundSummary)));
@@ -31,7 +32,7 @@ final class SimulationJson {
 
     private static ObjectNode configuration(Scenario scenario) {
         VotingPower total = new VotingPower(scenario.totalPower());
-        ObjectNode node = CliJson.object();
+        ObjectNode node = Json.object();
         node.put("nodes", scenario.nodes());
         node.set("powers", CliJson.mapper().valueToTree(scenario.powers()));
         ArrayNode liars = node.putArray("faulty");
@@ -48,7 +49,7 @@ final class SimulationJson {
     }
 
     private static ObjectNode round(RoundSummary roundSummary) {
-        ObjectNode node = CliJson.object();
+        ObjectNode node = Json.object();
         node.put("number", roundSummary.number())
                 .put("epoch", roundSummary.epoch())
                 .put("view", roundSummary.view());
@@ -81,7 +82,7 @@ final class SimulationJson {
     }
 
     static ObjectNode outcome(RunResult runResult) {
-        ObjectNode node = CliJson.object();
+        ObjectNode node = Json.object();
         node.put("good", runResult.isGood());
         runResult
                 .violation()

@@ -1,10 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.api.module.LoadedChain;
-import io.quorate.node.snapshot.Stores;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.snapshot.SnapshotFile;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SnapshotVerifier;
@@ -92,8 +92,7 @@ record SnapshotCommand(Terminal terminal) {
             throw OperatorException.failure("cannot write " + file + ": it exists already");
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
-                RocksBlockStore store =
-                        Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
             trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
             BlockHeader header =
                     FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));
@@ -153,7 +152,7 @@ record SnapshotCommand(Terminal terminal) {
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
-@Mixin ModuleOption modules,
+            @Mixin ModuleOption modules,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
         SnapshotVerifier verifier = trust.verifier(chain.genesis());
@@ -173,7 +172,7 @@ record SnapshotCommand(Terminal terminal) {
     int verify(
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
-@Mixin ModuleOption modules,
+            @Mixin ModuleOption modules,
             @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
                     Path file) {
         Genesis genesis = chain.genesis();

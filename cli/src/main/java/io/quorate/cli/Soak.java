@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.Simulation;
@@ -185,7 +186,7 @@ final class Soak {
     }
 
     private ObjectNode report(Fleet fleet, long firstSeed) {
-        ObjectNode report = CliJson.object();
+        ObjectNode report = Json.object();
         report.put("firstSeed", firstSeed).put("runs", fleet.runs()).put("views", fleet.views());
         report.put("messages", fleet.messages()).put("crashes", fleet.crashes());
         ObjectNode mix = report.putObject("mix");

@@ -1,7 +1,12 @@
 package io.quorate.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import java.io.IOException;
@@ -28,12 +33,12 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         RpcClient client = node.client();
-        ObjectNode all = CliJson.object();
-        all.set("consensus", client.call("consensus.state"));
-        all.set("health", client.call("consensus.health"));
-        all.set("validators", client.call("consensus.validators"));
-        all.set("network", client.call("net.peers"));
-        summary(client).ifPresent(summary -> all.set("summary", summary));
+        StatusText.Answers all = new StatusText.Answers(
+                client.call("consensus.state", ConsensusReport.class),
+                client.call("consensus.health", Health.class),
+                client.call("consensus.validators", Validators.class),
+                client.call("net.peers", Peers.class),
+                summary(client));
         if (!node.printed(all, terminal)) {
             new StatusText(client.shown(), all).lines().forEach(terminal::show);
         }
@@ -41,11 +46,11 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /** Empty if the node cannot read its state, as when its disk hangs. The rest of the status is needed most then. */
-    private static Optional<JsonNode> summary(RpcClient client) throws InterruptedException {
+    private static Optional<Totals> summary(RpcClient client) throws InterruptedException {
         try {
-            return Optional.of(client.with(Consistency.STALE)
-                    .tryCall("system.get_state", CliJson.object().put("limit", 5))
-                    .path("summary"));
+            return client.with(Consistency.STALE)
+                    .tryCall("system.get_state", Json.object().put("limit", 5), State.class)
+                    .summary();
         } catch (RpcErrorException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -1,8 +1,14 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.Progress;
 import java.util.ArrayList;
@@ -10,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Shows a node on one screen. Of each validator it tells whether it is connected, and whether it votes.
@@ -18,58 +23,62 @@ import java.util.stream.StreamSupport;
  * @param url the node's address
  * @param all the answers of the RPC methods that {@link StatusCommand} calls
  */
-record StatusText(String url, JsonNode all) {
+record StatusText(String url, Answers all) {
     /** A peer sends something every 5 s (network.md, Defence). */
     private static final long SILENT_MILLIS = 10_000;
 
+    record Answers(
+            @Doc("of consensus.state") ConsensusReport consensus,
+            @Doc("of consensus.health") Health health,
+            @Doc("of consensus.validators") Validators validators,
+            @Doc("of net.peers") Peers network,
+            @Doc("if the state can be read") Optional<Totals> summary) {}
+
     List<String> lines() {
-        JsonNode state = all.path("consensus");
-        JsonNode summary = all.path("summary");
+        ConsensusReport state = all.consensus();
         List<String> lines = new ArrayList<>();
-        lines.add("node        " + self(state, all.path("health")) + signing() + " at " + url);
-        if (!summary.isMissingNode()) {
-            lines.add("chain       " + text(summary, "chain") + ", id " + shortened(text(summary, "chainId")));
-        }
-        lines.add("height      " + text(state, "finalizedHeight") + " final"
-                + (state.hasNonNull("syncTarget")
+        lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
+        all.summary()
+                .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
+                        + shortened(summary.chainId().toString())));
+        lines.add("height      " + state.finalizedHeight() + " final"
+                + (state.syncTarget().isPresent()
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
-                                + text(state, "syncTarget")
+                                + state.syncTarget().orElseThrow()
                         : ""));
-        lines.add("consensus   epoch " + text(state, "epoch") + ", view "
-                + text(state, "view") + ", led by " + member(state.path("leader")) + ", waits for "
-                + text(state, "waitingFor"));
-        if (all.path("health").hasNonNull("reason")) {
-            lines.add("problem     " + text(all.path("health"), "reason"));
+        lines.add("consensus   epoch " + state.epoch() + ", view "
+                + state.view() + ", led by " + state.leader().label() + ", waits for "
+                + state.waitingFor());
+        if (all.health().reason().isPresent()) {
+            lines.add("problem     " + all.health().reason().orElseThrow());
         }
-        lines.add("mempool     " + text(state, "pendingTransactions") + " transactions, " + text(state, "pendingBytes")
-                + " bytes");
-        lines.add(
-                summary.isMissingNode()
-                        ? "ledger      cannot be read now: see quorate diagnose"
-                        : "ledger      " + text(summary, "instances") + " instances, "
-                                + text(summary, "decided") + " of "
-                                + text(summary, "decisions")
-                                + " decisions decided, " + text(summary, "keys") + " keys");
+        lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
+        lines.add(all.summary()
+                .map(summary -> "ledger      " + summary.instances() + " instances, "
+                        + summary.decided() + " of "
+                        + summary.decisions()
+                        + " decisions decided, " + summary.keys() + " keys")
+                .orElse("ledger      cannot be read now: see quorate diagnose"));
         addValidators(lines);
         addPeers(lines);
         return lines;
     }
 
     /** What a node is in the validator set: a validator has an index, and may have no name. */
-    static String self(JsonNode state, JsonNode health) {
+    static String self(ConsensusReport state, Health health) {
         return switch (signing(health)) {
             case STOPPED -> "a stopped node";
             case WRONG_KEY -> "a validator without its key (see quorate diagnose)";
-            default -> state.has("self") ? member(state.path("self")) : "follows only";
+            default -> state.self().isPresent() ? state.self().orElseThrow().label() : "follows only";
         };
     }
 
-    private static NodeSigning signing(JsonNode health) {
-        return NodeSigning.valueOf(health.path("signing").asText(NodeSigning.NO_VALIDATOR.name()));
+    private static NodeSigning signing(Health health) {
+        return NodeSigning.valueOf(health.signing());
     }
 
     private String signing() {
-        NodeSigning signing = signing(all.path("health"));
+        NodeSigning signing = signing(all.health());
         return switch (signing) {
             case NO_VALIDATOR, WRONG_KEY, STOPPED -> "";
             default -> ", which " + signing.text() + ",";
@@ -77,81 +86,72 @@ record StatusText(String url, JsonNode all) {
     }
 
     /** Whether a peer's connection is most likely broken, though it is not closed yet. */
-    static boolean isSilent(JsonNode peer) {
-        return peer.path("silentMillis").asLong() >= SILENT_MILLIS;
+    static boolean isSilent(Peer peer) {
+        return peer.silentMillis() >= SILENT_MILLIS;
     }
 
     private void addValidators(List<String> lines) {
-        JsonNode set = all.path("validators");
-        lines.add("validators  power " + text(set, "totalPower") + ", a quorum is "
-                + text(set, "quorumPower") + ", lies tolerated up to "
-                + text(set, "toleratedPower"));
-        set.path("validators")
+        Validators set = all.validators();
+        lines.add("validators  power " + set.totalPower() + ", a quorum is "
+                + set.quorumPower() + ", lies tolerated up to "
+                + set.toleratedPower());
+        set.validators()
                 .forEach(each -> lines.add(String.format(
-                        Locale.ROOT, "  %-10s power %-6s %s", member(each), text(each, "power"), activity(each))));
+                        Locale.ROOT, "  %-10s power %-6s %s", each.member().label(), each.power(), activity(each))));
     }
 
     private boolean is(Progress progress) {
-        return all.at("/health/progress").asText().equals(progress.name());
-    }
-
-    /** A validator's entry in a list of {@code consensus.health}. */
-    static Optional<JsonNode> listed(JsonNode health, String list, JsonNode validator) {
-        return StreamSupport.stream(health.path(list).spliterator(), false)
-                .filter(entry -> entry.path("index").equals(validator.path("index")))
-                .findFirst();
+        return all.health().progress().equals(progress.name());
     }
 
     /** Whether a validator is connected, and whether it votes. */
-    private String activity(JsonNode validator) {
+    private String activity(ValidatorLine validator) {
         // The votes that a node gets while it is behind are old ones.
         if (is(Progress.STOPPED)
                 || is(Progress.DISK_STALLED)
                 || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
             return "this node cannot tell what it does now";
         }
-        JsonNode health = all.path("health");
-        if (listed(health, "wrongKey", validator).isPresent()) {
+        Health health = all.health();
+        if (health.wrongKey().contains(validator.member())) {
             return "runs, but not with the key that the chain names for it";
         }
-        if (listed(health, "notConnected", validator).isPresent()) {
+        if (health.notConnected().contains(validator.member())) {
             return "nothing comes from a node with its key";
         }
-        Optional<JsonNode> silent = listed(health, "notVoting", validator);
+        Optional<SilentValidator> silent = health.notVoting().stream()
+                .filter(one -> one.member().equals(validator.member()))
+                .findFirst();
         if (silent.isPresent()) {
-            return "connected, but has not voted for " + seconds(silent.get().path("silentMillis"));
+            return "connected, but has not voted for " + seconds(silent.get().silentMillis());
         }
-        JsonNode vote = validator.path("lastVote");
-        return vote.isMissingNode()
-                ? "connected, but this node has heard no vote of it in this epoch yet"
-                : "votes: " + text(vote, "kind") + " in view " + text(vote, "view") + ", "
-                        + seconds(vote.path("agoMillis")) + " ago";
+        return validator
+                .lastVote()
+                .map(vote -> "votes: " + vote.kind().verb() + " in view " + vote.view() + ", "
+                        + seconds(vote.agoMillis()) + " ago")
+                .orElse("connected, but this node has heard no vote of it in this epoch yet");
     }
 
     private void addPeers(List<String> lines) {
-        JsonNode peers = all.path("network").path("peers");
+        List<Peer> peers = all.network().peers();
         lines.add("peers       " + peers.size());
         peers.forEach(peer -> lines.add(String.format(
                 Locale.ROOT,
                 "  %-10s %-8s height %-8s %s%s",
-                peer.path("validator").asText("-"),
-                text(peer, "direction"),
-                text(peer, "finalizedHeight"),
-                text(peer, "address"),
+                peer.validator().orElse("-"),
+                peer.direction(),
+                peer.finalizedHeight(),
+                peer.address(),
                 silence(peer))));
     }
 
     /** A remark on a silent peer, to follow its address; empty for other peers. */
-    static String silence(JsonNode peer) {
-        return isSilent(peer) ? ", last heard " + seconds(peer.path("silentMillis")) + " ago" : "";
+    static String silence(Peer peer) {
+        return isSilent(peer) ? ", last heard " + seconds(peer.silentMillis()) + " ago" : "";
     }
 
-    private static String seconds(JsonNode millis) {
-        return millis.asLong() / 1_000 + " s";
-    }
-
-    static String member(JsonNode member) {
-        return member.path("name").asText("#" + text(member, "index"));
+    private static String seconds(long millis) {
+        return millis / 1_000 + " s";
     }
 
     private static String shortened(String hash) {

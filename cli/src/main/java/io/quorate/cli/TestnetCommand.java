@@ -176,7 +176,19 @@ final class TestnetCommand implements Callable<Integer> {
 
     private byte[] genesis(List<Machine> machines) {
         Genesis model = Chains.load("local");
-        byte[] bytes = GenesisFile.write(new Genesis(new ChainId(model.chain().hash()), name, false, new BlockTime(Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()), votes.scheme().id(), model.delta(), model.blockInterval(), GenesisCommand.duration("--epoch-duration", epoch), SchemeOption.widened(model.limits(), votes.scheme()), machines.stream().map(Machine::member).toList()).withModules(modules.specs()));
+        byte[] bytes = GenesisFile.write(new Genesis(
+                        new ChainId(model.chain().hash()),
+                        name,
+                        false,
+                        new BlockTime(
+                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()),
+                        votes.scheme().id(),
+                        model.delta(),
+                        model.blockInterval(),
+                        GenesisCommand.duration("--epoch-duration", epoch),
+                        SchemeOption.widened(model.limits(), votes.scheme()),
+                        machines.stream().map(Machine::member).toList())
+                .withModules(modules.specs()));
         modules.check(bytes, "testnet");
         return bytes;
     }
@@ -198,7 +210,8 @@ final class TestnetCommand implements Callable<Integer> {
             keystore.store(KeyPurpose.ACCOUNT.id(), machine.account(), passphrase.passphrase());
         }
         writeFile(machine.directory().resolve("genesis.json"), genesis);
-        writeFile(machine.directory().resolve("node.toml"), settings(machine, all, modules.copyTo(machine.directory())));
+        writeFile(
+                machine.directory().resolve("node.toml"), settings(machine, all, modules.copyTo(machine.directory())));
     }
 
     private static byte[] settings(Machine machine, List<Machine> all, List<String> jars) {
@@ -209,7 +222,7 @@ final class TestnetCommand implements Callable<Integer> {
         return ("# " + machine.name() + ", run in this directory: quorate --config node.toml\n"
                         + "chain = \"genesis.json\"\n"
                         + (jars.isEmpty() ? "" : "module = [\"" + String.join("\", \"", jars) + "\"]\n")
-+ "name = \"" + machine.name() + "\"\n"
+                        + "name = \"" + machine.name() + "\"\n"
                         + "validator = true\n"
                         + "base-path = \"data\"\n"
                         + "passphrase-file = \"passphrase\"\n"

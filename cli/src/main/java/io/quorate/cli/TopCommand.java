@@ -1,10 +1,15 @@
 package io.quorate.cli;
 
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.client.RpcErrorException;
+import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,18 +45,18 @@ final class TopCommand implements Callable<Integer> {
      *
      * @param nanos when, by this process's clock
      */
-    record Reading(long nanos, JsonNode state, JsonNode validators, JsonNode peers, JsonNode health) {
+    record Reading(long nanos, ConsensusReport state, Validators validators, Peers peers, Health health) {
         static Reading of(RpcClient client) throws RpcErrorException, IOException, InterruptedException {
             return new Reading(
                     System.nanoTime(),
-                    client.tryCall("consensus.state", CliJson.object()),
-                    client.tryCall("consensus.validators", CliJson.object()),
-                    client.tryCall("net.peers", CliJson.object()),
-                    client.tryCall("consensus.health", CliJson.object()));
+                    client.tryCall("consensus.state", Json.object(), ConsensusReport.class),
+                    client.tryCall("consensus.validators", Json.object(), Validators.class),
+                    client.tryCall("net.peers", Json.object(), Peers.class),
+                    client.tryCall("consensus.health", Json.object(), Health.class));
         }
 
         private long height() {
-            return state.path("finalizedHeight").asLong();
+            return state.finalizedHeight().number();
         }
     }
 
@@ -59,10 +64,10 @@ final class TopCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         RpcClient client = node.client();
         Reading first = client.typed("top", unused -> Reading.of(client));
-        ObjectNode all = CliJson.object();
-        all.set("consensus", first.state());
-        all.set("validators", first.validators());
-        all.set("network", first.peers());
+        ObjectNode all = Json.object();
+        all.set("consensus", Json.of(first.state()));
+        all.set("validators", Json.of(first.validators()));
+        all.set("network", Json.of(first.peers()));
         if (node.printed(all, terminal)) {
             return 0;
         }
@@ -96,41 +101,44 @@ final class TopCommand implements Callable<Integer> {
     /** @param before an earlier reading, to compute rates */
     static List<String> lines(String url, Reading now, Optional<Reading> before) {
         List<String> lines = new ArrayList<>();
-        JsonNode state = now.state();
+        ConsensusReport state = now.state();
         lines.add(StatusText.self(state, now.health()) + " at " + url);
         lines.add("height " + now.height() + before.map(last -> rate(last, now)).orElse("")
-                + (state.hasNonNull("syncTarget") ? ", catching up to " + text(state, "syncTarget") : "")
-                + ", " + text(state, "pendingTransactions") + " transactions wait");
-        lines.add("epoch " + text(state, "epoch") + ", view " + text(state, "view") + ", led by "
-                + StatusText.member(state.path("leader"))
-                + ", waits for " + text(state, "waitingFor"));
+                + (state.syncTarget().isPresent()
+                        ? ", catching up to " + state.syncTarget().orElseThrow()
+                        : "")
+                + ", " + state.pendingTransactions() + " transactions wait");
+        lines.add("epoch " + state.epoch() + ", view " + state.view() + ", led by "
+                + state.leader().label()
+                + ", waits for " + state.waitingFor());
         lines.add("");
         lines.add(line("validator", "power", "heard in epoch", "connected", "height", "received", "sent"));
-        Map<String, JsonNode> others = new LinkedHashMap<>();
-        now.peers().path("peers").forEach(peer -> others.put(text(peer, "id"), peer));
-        for (JsonNode validator : now.validators().path("validators")) {
-            Optional<JsonNode> peer = others.values().stream()
-                    .filter(other -> text(other, "validatorKey").equals(text(validator, "publicKey")))
+        Map<PeerId, Peer> others = new LinkedHashMap<>();
+        now.peers().peers().forEach(peer -> others.put(peer.id(), peer));
+        for (ValidatorLine validator : now.validators().validators()) {
+            Optional<Peer> peer = others.values().stream()
+                    .filter(other -> other.validatorKey().equals(Optional.of(validator.publicKey())))
                     .findFirst();
-            peer.ifPresent(found -> others.remove(text(found, "id")));
-            boolean isSelf = validator.path("index").asInt(-1)
-                    == state.path("self").path("index").asInt(-2);
+            peer.ifPresent(found -> others.remove(found.id()));
+            boolean isSelf = state.self().equals(Optional.of(validator.member()));
             lines.add(line(
-                    StatusText.member(validator),
-                    text(validator, "power"),
-                    heard(validator.path("lastVote")),
+                    validator.member().label(),
+                    validator.power(),
+                    validator
+                            .lastVote()
+                            .map(vote -> String.format(Locale.ROOT, "%.1f s ago", vote.agoMillis() / 1e3))
+                            .orElse("not yet"),
                     isSelf
                             ? "itself"
                             : peer.filter(found -> !StatusText.isSilent(found))
-                                    .map(found -> text(found, "direction"))
-                                    .orElse(hasWrongKey(validator, now.health()) ? "wrong key" : "no"),
+                                    .map(found -> found.direction())
+                                    .orElse(now.health().wrongKey().contains(validator.member()) ? "wrong key" : "no"),
                     isSelf
                             ? "" + now.height()
-                            : peer.map(found -> text(found, "finalizedHeight")).orElse(""),
-                    peer.map(found -> PeersCommand.bytes(found.path("bytesIn").asLong()))
-                            .orElse(""),
-                    peer.map(found -> PeersCommand.bytes(found.path("bytesOut").asLong()))
-                            .orElse("")));
+                            : peer.map(found -> Long.toString(found.finalizedHeight()))
+                                    .orElse(""),
+                    peer.map(found -> PeersCommand.bytes(found.bytesIn())).orElse(""),
+                    peer.map(found -> PeersCommand.bytes(found.bytesOut())).orElse("")));
         }
         if (!others.isEmpty()) {
             lines.add("and " + others.size() + " other peers: see quorate peers");
@@ -138,24 +146,13 @@ final class TopCommand implements Callable<Integer> {
         return lines;
     }
 
-    private static boolean hasWrongKey(JsonNode validator, JsonNode health) {
-        return StatusText.listed(health, "wrongKey", validator).isPresent();
-    }
-
     private static String rate(Reading before, Reading now) {
         double seconds = (now.nanos() - before.nanos()) / 1e9;
         return String.format(Locale.ROOT, ", %.1f blocks/s", (now.height() - before.height()) / seconds);
     }
 
-    private static String heard(JsonNode vote) {
-        return vote.hasNonNull("agoMillis")
-                ? String.format(
-                        Locale.ROOT, "%.1f s ago", vote.path("agoMillis").asLong() / 1e3)
-                : "not yet";
-    }
-
-    private static String line(String... parts) {
-        return String.format(Locale.ROOT, "%-16s %7s %14s %-9s %9s %9s %9s", (Object[]) parts)
+    private static String line(Object... parts) {
+        return String.format(Locale.ROOT, "%-16s %7s %14s %-9s %9s %9s %9s", parts)
                 .stripTrailing();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
 import io.quorate.client.Submission;
 import io.quorate.crypto.hash.Hash;
@@ -96,7 +97,7 @@ final class TxCommand implements Callable<Integer> {
         Submission found = consistency
                 .forRead(node.client())
                 .typed("tx.wait", limit, client -> client.await(transaction, time, limit));
-        ObjectNode answer = CliJson.object()
+        ObjectNode answer = Json.object()
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
         if (found instanceof Submission.Final done) {

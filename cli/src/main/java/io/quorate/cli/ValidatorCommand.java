@@ -1,22 +1,25 @@
 package io.quorate.cli;
 
-import io.quorate.chain.staking.StakingOperation;
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
+import io.quorate.api.rpc.ConsensusAnswers.Stake;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.module.Operation;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Epoch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,40 +53,39 @@ final class ValidatorCommand {
             footer = {"", "Example:", "  quorate validator status"})
     int status(@Mixin ClientOptions node) throws InterruptedException {
         RpcClient client = node.client();
-        JsonNode result = client.call("consensus.validators");
+        Validators result = client.call("consensus.validators", Validators.class);
         if (node.printed(result, terminal)) {
             return 0;
         }
-        JsonNode health = client.call("consensus.health");
-        if (!health.path("finalizing").asBoolean()) {
-            terminal.show(
-                    "as of block " + text(health, "finalizedHeight") + ", which may be old: see quorate diagnose");
+        Health health = client.call("consensus.health", Health.class);
+        if (!health.finalizing()) {
+            terminal.show("as of block " + health.finalizedHeight() + ", which may be old: see quorate diagnose");
         }
-        terminal.show("epoch " + text(result, "epoch") + ", power "
-                + text(result, "totalPower") + ", a quorum is "
-                + text(result, "quorumPower"));
+        terminal.show(
+                "epoch " + result.epoch() + ", power " + result.totalPower() + ", a quorum is " + result.quorumPower());
         terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "status changes in"));
-        result.path("validators").forEach(this::show);
-        result.path("others").forEach(this::show);
+        result.validators().forEach(each -> show(each.stake(), each.power().toString(), Long.toString(each.weight())));
+        result.others().forEach(each -> show(each.stake(), "-", "-"));
         return 0;
     }
 
-    private void show(JsonNode validator) {
-        String name = validator.path("name").asText("");
-        String account = validator.path("account").asText("");
+    private void show(Stake stake, String power, String weight) {
+        String account = stake.account().map(PublicKey::toHex).orElse("");
         terminal.show(line(
-                name.isEmpty() ? account.substring(0, Math.min(8, account.length())) : name,
-                validator.path("status").asText("-"),
-                validator.path("power").asText("-"),
-                validator.path("weight").asText("-"),
-                validator.path("stake").asText("-"),
-                percent(validator.path("reputation")),
-                percent(validator.path("age")),
-                validator.has("changesIn") ? "epoch " + text(validator, "changesIn") : ""));
+                stake.name()
+                        .filter(name -> !name.isEmpty())
+                        .orElse(account.substring(0, Math.min(8, account.length()))),
+                stake.status().orElse("-"),
+                power,
+                weight,
+                stake.stake().map(String::valueOf).orElse("-"),
+                percent(stake.reputation()),
+                percent(stake.age()),
+                stake.changesIn().map(epoch -> "epoch " + epoch).orElse("")));
     }
 
-    private static String percent(JsonNode basisPoints) {
-        return basisPoints.isNumber() ? basisPoints.asLong() / 100 + "%" : "-";
+    private static String percent(Optional<Integer> basisPoints) {
+        return basisPoints.map(value -> value / 100 + "%").orElse("-");
     }
 
     private static String line(String... parts) {
@@ -138,32 +140,34 @@ final class ValidatorCommand {
     /** Submits a request that takes effect at the end of an epoch, and says which. */
     private int printPending(ClientOptions node, AccountClient account, Operation request, String what)
             throws InterruptedException {
-        ObjectNode answer = account.submit(request);
-        JsonNode set = account.client().call("consensus.validators");
-        String key = account.account().publicKey().address().toHex();
+        AccountClient.Submitted done = account.submit(request);
+        ObjectNode answer = Json.of(done);
+        Validators set = account.client().call("consensus.validators", Validators.class);
+        Optional<PublicKey> key = Optional.of(account.account().publicKey().address());
         // If the epoch has ended in the meantime, the change has begun.
-        Optional<String> epoch = Stream.of(set.path("validators"), set.path("others"))
-                .flatMap(list -> StreamSupport.stream(list.spliterator(), false))
-                .filter(line -> line.path("account").asText().equals(key))
+        Optional<Epoch> epoch = Stream.concat(
+                        set.validators().stream().map(ValidatorLine::stake),
+                        set.others().stream().map(OtherAccount::stake))
+                .filter(line -> line.account().equals(key))
                 .findFirst()
-                .flatMap(line -> begins(line, text(set, "epoch")));
-        epoch.ifPresent(number -> answer.put("epoch", Long.parseLong(number)));
+                .flatMap(line -> begins(line, set.epoch()));
+        epoch.ifPresent(number -> answer.put("epoch", number.number()));
         if (!node.printed(answer, terminal)) {
-            terminal.show("final in block " + text(answer, "height") + ": " + what + " from "
+            terminal.show("final in block " + done.height() + ": " + what + " from "
                     + epoch.map(number -> "epoch " + number + " on").orElse("a later epoch on, in its turn")
-                    + "; epoch " + text(set, "epoch") + " "
-                    + ends(Instant.ofEpochMilli(set.path("endMillis").asLong())));
+                    + "; epoch " + set.epoch() + " "
+                    + ends(Instant.ofEpochMilli(set.endMillis().millis())));
         }
         return 0;
     }
 
-    private static Optional<String> begins(JsonNode account, String current) {
-        if (account.has("changesIn")) {
-            return Optional.of(text(account, "changesIn"));
+    private static Optional<Epoch> begins(Stake account, Epoch current) {
+        if (account.changesIn().isPresent()) {
+            return account.changesIn();
         }
         boolean waits = Stream.of(ValidatorStatus.values())
                 .filter(ValidatorStatus::isWaiting)
-                .anyMatch(status -> status.label().equals(text(account, "status")));
+                .anyMatch(status -> status.label().equals(account.status().orElse("")));
         return waits ? Optional.empty() : Optional.of(current);
     }
 

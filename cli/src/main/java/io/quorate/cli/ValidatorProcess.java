@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -152,7 +154,7 @@ final class ValidatorProcess {
 
     private boolean answers() throws InterruptedException {
         try {
-            var unused = client.tryCall("consensus.state", CliJson.object());
+            var unused = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
             return true;
         } catch (IOException | RpcErrorException e) {
             return false;

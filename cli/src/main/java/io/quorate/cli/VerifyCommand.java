@@ -1,8 +1,10 @@
 package io.quorate.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.client.OfflineVerifier;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.client.OfflineVerifier;
 import io.quorate.client.Statement;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -83,9 +85,9 @@ final class VerifyCommand implements Callable<Integer> {
         Outcome outcome = verifier.verify(bytes(file.orElseThrow()), pin);
         boolean proven = outcome instanceof Outcome.Proven;
         if (json) {
-            terminal.print(CliJson.pretty(described(outcome)));
+            terminal.print(CliJson.pretty(described(outcome, verifier.schemas())));
         } else if (outcome instanceof Outcome.Proven fact) {
-            terminal.print("proven: " + Statement.of(fact));
+            terminal.print("proven: " + Statement.of(fact, verifier.schemas()));
             if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
                 terminal.print("signed with " + String.join(" and ", fact.schemes()));
             }
@@ -106,16 +108,16 @@ final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private static ObjectNode described(Outcome outcome) {
+    private static ObjectNode described(Outcome outcome, ModuleSchemas schemas) {
         if (outcome instanceof Outcome.Refused refused) {
-            return CliJson.object()
+            return Json.object()
                     .put("proven", false)
                     .put("check", refused.check().id())
                     .put("reason", refused.reason());
         }
         Outcome.Proven proven = (Outcome.Proven) outcome;
-        ObjectNode result = CliJson.object().put("proven", true).put("statement", Statement.of(proven));
-        result.setAll(Statement.members(proven));
+        ObjectNode result = Json.object().put("proven", true).put("statement", Statement.of(proven, schemas));
+        result.setAll(Statement.members(proven, schemas));
         result.put("height", proven.under().height().number())
                 .put("blockId", proven.under().id().toString())
                 .put("timeMillis", proven.under().time().millis())

@@ -1,12 +1,11 @@
 package io.quorate.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Voted;
+import io.quorate.api.text.Quoted;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
-import static io.quorate.cli.CliJson.text;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.text.Quoted;
 import io.quorate.node.config.OperatorException;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -21,7 +20,7 @@ import picocli.CommandLine.Option;
                 + " with --key you do.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
-final class VoteCommand extends ClientCommand {
+final class VoteCommand extends ClientCommand<Voted> {
     @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "Who votes; registered.")
     private String instance = "";
 
@@ -45,49 +44,49 @@ final class VoteCommand extends ClientCommand {
     }
 
     @Override
-    JsonNode ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    Voted ask(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
             return voted(account.get()
                     .perform(OperatorException.check(
                             "", () -> new QuorumOperation.CastVote(instance, decision, value, total))));
         }
-        ObjectNode parameters = CliJson.object()
+        ObjectNode parameters = Json.object()
                 .put("instanceId", instance)
                 .put("decision", decision)
                 .put("value", value);
         total.ifPresent(number -> parameters.put("totalInstances", number));
-        JsonNode result = client.call("system.quorum.vote", parameters);
-        if (!result.path("voted").asBoolean()) {
+        Voted result = client.call("system.quorum.vote", parameters, Voted.class);
+        if (!result.voted()) {
             throw OperatorException.failure(
-                    "the vote was not cast: " + result.path("reason").asText("no reason given"));
+                    "the vote was not cast: " + result.reason().orElse("no reason given"));
         }
         return result;
     }
 
     /** The result in the format of {@code system.quorum.vote}. */
-    private static JsonNode voted(AccountClient.Done done) {
+    private static Voted voted(AccountClient.Done done) {
         QuorumResult.Voted result = done.result(QuorumResult.Voted.class);
-        ObjectNode answer = CliJson.object()
-                .put("voted", true)
-                .put("quorumReached", result.quorumReached())
-                .put("voteCount", result.voteCount())
-                .put("quorum", result.quorum())
-                .put("height", done.height())
-                .put("txId", done.id().toString());
-        result.finalDecision().ifPresent(decided -> answer.put("finalDecision", decided));
-        result.closedWithoutResult().ifPresent(status -> answer.put("closed", status.name()));
-        return answer;
+        return new Voted(
+                true,
+                result.quorumReached(),
+                result.finalDecision(),
+                result.closedWithoutResult().map(Enum::name),
+                result.voteCount(),
+                Optional.of(result.quorum()),
+                Optional.of(done.height()),
+                Optional.of(done.id()),
+                Optional.empty());
     }
 
     @Override
-    void show(JsonNode answer, Terminal terminal) {
-        terminal.show("voted in block " + text(answer, "height") + ": vote "
-                + text(answer, "voteCount") + " on " + Quoted.of(decision) + "; "
-                + (answer.hasNonNull("finalDecision")
-                        ? "decided: " + Quoted.of(text(answer, "finalDecision"))
-                        : answer.hasNonNull("closed")
-                                ? "closed without a result: " + text(answer, "closed")
+    void show(Voted answer, Terminal terminal) {
+        terminal.show("voted in block " + RpcClient.required(answer.height()) + ": vote "
+                + answer.voteCount() + " on " + Quoted.of(decision) + "; "
+                + (answer.finalDecision().isPresent()
+                        ? "decided: " + Quoted.of(answer.finalDecision().orElseThrow())
+                        : answer.closed().isPresent()
+                                ? "closed without a result: " + answer.closed().orElseThrow()
                                 : "not decided yet"));
     }
 }

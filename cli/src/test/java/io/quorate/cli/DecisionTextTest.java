@@ -3,6 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -12,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DecisionTextTest {
-    private final ObjectNode decision = CliJson.object()
+    private final ObjectNode decision = Json.object()
             .put("topic", "budget")
             .put("status", "OPEN")
             .put("totalInstances", 300)
@@ -21,7 +23,9 @@ class DecisionTextTest {
     private List<String> lines() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream to = new PrintStream(out, true, StandardCharsets.UTF_8);
-        DecisionText.print(decision, new Terminal(InputStream.nullInputStream(), to, to, Map.of(), false));
+        DecisionText.print(
+                PartialAnswers.parse(decision, DecisionJson.class),
+                new Terminal(InputStream.nullInputStream(), to, to, Map.of(), false));
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.Json;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,13 +60,13 @@ class DecisionWaitTest {
     }
 
     private static String error(int code, String message) {
-        ObjectNode answer = CliJson.object();
+        ObjectNode answer = Json.object();
         answer.putObject("error").put("code", code).put("message", message);
         return answer.toString();
     }
 
     private static String decision(String state, String result) {
-        ObjectNode answer = CliJson.object();
+        ObjectNode answer = Json.object();
         ObjectNode decision = answer.putObject("result").putObject("decision");
         decision.put("topic", "release").put("status", state).put("voteCount", 1);
         if (!result.isEmpty()) {

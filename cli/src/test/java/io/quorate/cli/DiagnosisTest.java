@@ -3,10 +3,13 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
-    private final ObjectNode health = CliJson.object()
+    private final ObjectNode health = Json.object()
             .put("healthy", true)
             .put("finalizing", true)
             .put("waitingFor", "a proposal of bob")
@@ -17,22 +20,22 @@ class DiagnosisTest {
             .put("connectedPower", 300)
             .put("quorumPower", 200)
             .put("quorumConnected", true);
-    private final ObjectNode set = CliJson.object();
+    private final ObjectNode set = Json.object();
 
     DiagnosisTest() {
         health.putArray("notConnected");
         set.putArray("validators")
-                .add(CliJson.object().put("name", "alice").put("reputation", 10_000))
-                .add(CliJson.object().put("name", "bob").put("reputation", 10_000))
-                .add(CliJson.object().put("index", 2).put("reputation", 9_600));
+                .add(Json.object().put("name", "alice").put("reputation", 10_000))
+                .add(Json.object().put("name", "bob").put("reputation", 10_000))
+                .add(Json.object().put("index", 2).put("reputation", 9_600));
     }
 
     private Diagnosis diagnosis() {
-        return new Diagnosis(health, set);
+        return new Diagnosis(PartialAnswers.parse(health, Health.class), PartialAnswers.parse(set, Validators.class));
     }
 
     private void lose(String name, int left) {
-        health.withArray("notConnected").add(CliJson.object().put("name", name));
+        health.withArray("notConnected").add(Json.object().put("name", name));
         health.put("connectedPower", left).put("quorumConnected", left >= 200);
     }
 
@@ -258,7 +261,7 @@ class DiagnosisTest {
     @Test
     void aConnectedValidatorThatDoesNotVoteIsNamed() {
         health.putArray("notVoting")
-                .add(CliJson.object().put("index", 1).put("name", "bob").put("silentMillis", 812_345));
+                .add(Json.object().put("index", 1).put("name", "bob").put("silentMillis", 812_345));
 
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
@@ -269,7 +272,7 @@ class DiagnosisTest {
     @Test
     void aWrongClockIsBlamedOnItsMachine() {
         health.putArray("wrongClocks")
-                .add(CliJson.object().put("index", 1).put("name", "bob").put("aheadMillis", 5_012));
+                .add(Json.object().put("index", 1).put("name", "bob").put("aheadMillis", 5_012));
 
         assertThat(diagnosis().lines())
                 .contains("clock       that of bob is 5.0 s ahead of those of most validators")
@@ -286,7 +289,7 @@ class DiagnosisTest {
     void aYoungBlockProvesNothingWithoutAQuorumUntilMoreBlocksCome() {
         assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
         lose("bob", 100);
-        Diagnosis first = new Diagnosis(health.deepCopy(), set);
+        Diagnosis first = diagnosis();
         assertThat(first.isUnclearSince(first)).isTrue();
 
         health.put("finalizedHeight", 814);

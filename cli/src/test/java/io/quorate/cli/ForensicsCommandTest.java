@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
@@ -19,6 +19,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.StoreServer;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.Commit;
@@ -131,8 +132,7 @@ class ForensicsCommandTest {
         EpochStart start = new EpochStart(
                 new Epoch(1), genesis.id(), Height.ZERO, new BlockTime(0), Hash.ZERO, GENESIS.validators());
         try (BasePath base = BasePath.open(path);
-                RocksBlockStore store =
-                        Stores.open(base, GENESIS, RocksLimits.DEFAULT)) {
+                RocksBlockStore store = Stores.open(base, GENESIS, RocksLimits.DEFAULT)) {
             store.commit(commit(genesis, StateChanges.NONE, Optional.of(start), List.of()));
             Block block = block(
                     new Height(1), genesis.id(), millis, transactions, StateTree.root(changes.over(store.state())));

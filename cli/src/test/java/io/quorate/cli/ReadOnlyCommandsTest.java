@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.FileTrees;

@@ -1,12 +1,12 @@
 package io.quorate.cli;
 
-import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.chain.module.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,19 +1,19 @@
 package io.quorate.cli;
 
-import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.node.runtime.Node;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.storage.BasePath;

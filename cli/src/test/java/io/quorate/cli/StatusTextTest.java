@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,17 +12,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connected, voting and signing are three things. */
 class StatusTextTest {
-    private final ObjectNode all = CliJson.object();
+    private final ObjectNode all = Json.object();
     private final ObjectNode state = all.putObject("consensus");
     private final ObjectNode health = all.putObject("health").put("signing", "SIGNING");
     private final ArrayNode validators = all.putObject("validators").putArray("validators");
 
     private List<String> lines() {
-        return new StatusText("http://localhost:9944", all).lines();
+        return new StatusText("http://localhost:9944", PartialAnswers.parse(all, StatusText.Answers.class)).lines();
     }
 
     private static ObjectNode member(int index, String name) {
-        return CliJson.object().put("index", index).put("name", name);
+        return Json.object().put("index", index).put("name", name);
     }
 
     @Test
@@ -60,7 +61,7 @@ class StatusTextTest {
     void aPeerThatIsCutOffShowsWhenItWasHeard() {
         all.putObject("network")
                 .putArray("peers")
-                .add(CliJson.object()
+                .add(Json.object()
                         .put("validator", "bob")
                         .put("direction", "inbound")
                         .put("finalizedHeight", 7)

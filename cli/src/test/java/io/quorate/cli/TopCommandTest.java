@@ -3,6 +3,10 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +34,11 @@ class TopCommandTest {
                 {"self": {"index": 0, "name": "alice"}, "finalizedHeight": %d, "epoch": 2, "view": 7,
                  "leader": {"index": 1, "name": "bob"}, "waitingFor": "the proposal", "pendingTransactions": 4}""".formatted(height));
         return new TopCommand.Reading(
-                TimeUnit.SECONDS.toNanos(seconds), state, parse(VALIDATORS), parse(PEERS), parse("{}"));
+                TimeUnit.SECONDS.toNanos(seconds),
+                PartialAnswers.parse(state, ConsensusReport.class),
+                PartialAnswers.parse(parse(VALIDATORS), Validators.class),
+                PartialAnswers.parse(parse(PEERS), Peers.class),
+                PartialAnswers.parse(parse("{}"), Health.class));
     }
 
     @Test

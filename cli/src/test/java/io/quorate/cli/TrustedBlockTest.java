@@ -11,6 +11,7 @@ import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;

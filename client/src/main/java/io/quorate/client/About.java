@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.chain.module.Table;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
@@ -13,6 +14,17 @@ public sealed interface About {
 
     /** A key of the key-value store. The receipt may prove that it has no value. */
     record Key(String key) implements About {}
+
+    /**
+     * An entry of a module. The receipt may prove that there is none.
+     *
+     * @param table as {@code module/table}
+     */
+    record TableEntry(String table, String key) implements About {
+        public TableEntry(Table<?> table, String key) {
+            this(table.toString(), key);
+        }
+    }
 
     /**
      * A transaction: the receipt proves its outcome, or that it was never executed.
@@ -28,6 +40,9 @@ public sealed interface About {
     /** Whether a receipt's claim is about this subject. */
     default boolean fits(Receipt.Claim claim) {
         if (claim instanceof Receipt.Entry entry) {
+            if (this instanceof TableEntry wanted) {
+                return entry.kind().equals(wanted.table()) && entry.name().equals(wanted.key());
+            }
             return this instanceof Decision decision
                     ? entry.kind().equals(LedgerEntries.DECISION)
                             && entry.name().equals(decision.topic())

@@ -1,11 +1,11 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.api.json.UntrustedJson;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.UntrustedJson;
+import io.quorate.api.receipt.ReceiptJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;

@@ -15,11 +15,17 @@ enum MethodKind {
 
     static MethodKind of(String method) {
         return switch (method) {
-            case "system.get_state", "kv.get", "kv.prove", "chain.receipt", "consensus.grant", "tx.get", "tx.wait" ->
-                READ;
+            case "system.get_state",
+                    "kv.get",
+                    "module.query",
+                    "kv.prove",
+                    "chain.receipt",
+                    "consensus.grant",
+                    "tx.get",
+                    "tx.wait" -> READ;
             case "tx.submit" -> SUBMIT;
-            case "kv.put" -> SIGNED_WRITE;
-            case "net.peers", "rpc.discover" -> QUERY;
+            case "kv.put", "module.call" -> SIGNED_WRITE;
+            case "net.peers", "module.list", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {
                     yield SIGNED_WRITE;

@@ -1,7 +1,9 @@
 package io.quorate.client;
 
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
@@ -26,6 +28,7 @@ public final class OfflineVerifier {
                     + " or lost its keys; pin a block you know of with --trusted HEIGHT:ID";
 
     private final ReceiptVerifier verifier;
+    private final ModuleSchemas schemas;
 
     /**
      * Creates the verifier for a chain.
@@ -33,6 +36,7 @@ public final class OfflineVerifier {
      * @throws IllegalArgumentException if this version does not support the signature scheme of the genesis
      */
     public OfflineVerifier(Genesis genesis) {
+        this.schemas = GenesisFormat.schemas(genesis);
         this.verifier = new ReceiptVerifier(
                 genesis,
                 SignatureSchemes.byId(genesis.scheme())
@@ -62,5 +66,10 @@ public final class OfflineVerifier {
 
     public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         return verifier.verify(receipt, pin);
+    }
+
+    /** The schemas of the chain's modules, from its genesis, to decode what a receipt proves. */
+    public ModuleSchemas schemas() {
+        return schemas;
     }
 }

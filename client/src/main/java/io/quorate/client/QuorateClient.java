@@ -1,17 +1,30 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Hash;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Value;
+import io.quorate.api.rpc.ModuleAnswers;
+import io.quorate.api.rpc.TransactionAnswers.Report;
+import io.quorate.api.text.QuotedName;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.SchemaCodec;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -76,28 +90,27 @@ public record QuorateClient(RpcConnection connection) {
     /** Reads a key of the key-value store. */
     public Reading get(String key) throws RpcErrorException, IOException, InterruptedException {
         try {
-            JsonNode answer = call("kv.get", RpcConnection.parameters().put("key", key));
-            return reading(Optional.of(Bytes.of(HexFormat.of().parseHex(text(answer, "valueHex")))), answer);
-        } catch (IllegalArgumentException e) {
-            throw malformed("valueHex");
+            Value found = call("kv.get", Json.object().put("key", key), Value.class);
+            return new Reading(
+                    Optional.of(found.valueHex()),
+                    found.asOf().height(),
+                    found.asOf().timeMillis());
         } catch (RpcErrorException e) {
             if (e.code() == RpcErrorException.NOT_FOUND) {
-                return reading(Optional.empty(), e.details());
+                AsOf asOf = bind(() -> Json.parseAnswer(e.details().path("asOf"), AsOf.class));
+                return new Reading(Optional.empty(), asOf.height(), asOf.timeMillis());
             }
             throw e;
         }
     }
 
-    private static Reading reading(Optional<Bytes> value, JsonNode answer) throws IOException {
-        JsonNode asOf = answer.path("asOf");
-        return new Reading(value, new Height(count(asOf, "height")), new BlockTime(count(asOf, "timeMillis")));
-    }
-
     /** The id of the node's chain, as reported by the node. Compute it from the genesis file if you have that. */
     public ChainId chain() throws RpcErrorException, IOException, InterruptedException {
-        JsonNode state = with(Consistency.STALE)
-                .call("system.get_state", RpcConnection.parameters().put("limit", 0));
-        return new ChainId(hash(state.path("summary"), "chainId"));
+        return with(Consistency.STALE)
+                .call("system.get_state", Json.object().put("limit", 0), State.class)
+                .summary()
+                .orElseThrow(() -> new IOException("malformed answer: it has no summary"))
+                .chainId();
     }
 
     /**
@@ -107,8 +120,7 @@ public record QuorateClient(RpcConnection connection) {
      *     could extend the life of transactions at will
      */
     public BlockTime time() throws RpcErrorException, IOException, InterruptedException {
-        JsonNode head = call("chain.head", RpcConnection.parameters());
-        BlockTime time = new BlockTime(count(head, "timeMillis"));
+        BlockTime time = call("chain.head", Json.object(), Head.class).header().timeMillis();
         if (time.isAfter(clock().plus(MAX_CLOCK_LEAD))) {
             throw new IOException("the chain's time is said to be " + Instant.ofEpochMilli(time.millis())
                     + ", which is more than " + MAX_CLOCK_LEAD.toSeconds() + " s ahead of this machine's clock: if"
@@ -182,6 +194,8 @@ public record QuorateClient(RpcConnection connection) {
             parameters.put("decision", decision.topic());
         } else if (about instanceof About.Key key) {
             parameters.put("key", key.key());
+        } else if (about instanceof About.TableEntry entry) {
+            parameters.put("table", entry.table()).put("key", entry.key());
         } else if (about instanceof About.OfTransaction transaction) {
             parameters.put("tx", transaction.id().toString());
             transaction.expiry().ifPresent(expiry -> parameters.put("expiryMillis", expiry.millis()));
@@ -200,90 +214,73 @@ public record QuorateClient(RpcConnection connection) {
         return receipt;
     }
 
+    /**
+     * Queries a module. If the module rejects the query, its code is the {@code data("code")} of the error.
+     *
+     * @param request a message of the module's query type
+     * @param prototype the default instance of the expected answer's type
+     */
+    public <A extends Message> A query(String module, Message request, A prototype)
+            throws RpcErrorException, IOException, InterruptedException {
+        ObjectNode parameters = Json.object().put("module", module).set("query", ProtoJson.of(request));
+        ModuleAnswers.Answered answer = call("module.query", parameters, ModuleAnswers.Answered.class);
+        String expected = prototype.getDescriptorForType().getFullName();
+        if (!answer.type().equals(expected)) {
+            throw new IOException("the answer is a " + QuotedName.shown(answer.type()) + ", not a " + expected);
+        }
+        return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
+    }
+
+    /** The schemas of the modules, as the node reports them. Take them from the genesis file if you have that. */
+    public ModuleSchemas schemas() throws RpcErrorException, IOException, InterruptedException {
+        ModuleAnswers.Modules all = call("module.list", Json.object(), ModuleAnswers.Modules.class);
+        List<ModuleSchema<?, ?, ?, ?>> schemas = new ArrayList<>();
+        for (ModuleAnswers.Description module : all.modules()) {
+            ModuleSchema<?, ?, ?, ?> reported = bind(
+                    () -> SchemaCodec.decode(ByteString.copyFrom(module.schema().toBytes())));
+            // A node must not be able to change what a call of a built-in module means.
+            schemas.add(Ledger.SCHEMAS.find(reported.name()).orElse(reported));
+        }
+        return ModuleSchemas.of(schemas);
+    }
+
+    /** Calls any method, and binds its answer to one of the records in {@code io.quorate.api.rpc}. */
+    public <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        JsonNode answer = call(method, parameters);
+        return bind(() -> Json.parseAnswer(answer, type));
+    }
+
     private JsonNode call(String method, ObjectNode parameters)
             throws RpcErrorException, IOException, InterruptedException {
         return connection.call(method, parameters, Duration.ZERO);
     }
 
     private static Submission submission(TransactionId id, JsonNode answer) throws IOException {
-        requireId(id, answer);
-        if (answer.has("receipt")) {
-            return new Submission.Final(id, new Height(count(answer, "height")), receipt(id, answer.path("receipt")));
+        Report report = bind(() -> Json.parseAnswer(answer, Report.class));
+        if (!report.id().equals(id)) {
+            throw new IOException("the answer is about another transaction");
         }
-        return switch (text(answer, "status")) {
-            case "EXECUTED" -> new Submission.Pruned(id);
-            case "PENDING" -> new Submission.Pending(id);
-            case "EXPIRED" -> new Submission.Expired(id);
-            case "UNKNOWN" -> new Submission.Unknown(id);
-            default -> throw malformed("status");
+        if (report.receipt().isPresent()) {
+            Height height = report.height().orElseThrow(() -> new IOException("malformed answer: it has no height"));
+            return new Submission.Final(
+                    id,
+                    height,
+                    bind(() -> report.receipt().orElseThrow().result().toResult(id)));
+        }
+        return switch (report.status()) {
+            case EXECUTED -> new Submission.Pruned(id);
+            case PENDING -> new Submission.Pending(id);
+            case EXPIRED -> new Submission.Expired(id);
+            case UNKNOWN -> new Submission.Unknown(id);
         };
     }
 
-    private static void requireId(TransactionId id, JsonNode answer) throws IOException {
-        if (!text(answer, "id").equals(id.toString())) {
-            throw new IOException("the answer is about another transaction");
-        }
-    }
-
-    private static TransactionResult receipt(TransactionId id, JsonNode receipt) throws IOException {
-        JsonNode ok = receipt.path("ok");
-        if (!ok.isBoolean()) {
-            throw malformed("receipt");
-        }
-        if (!ok.booleanValue()) {
-            int operation = (int) Math.min(count(receipt, "operation"), Transaction.MAX_OPERATIONS);
-            try {
-                return new TransactionResult.Failed(
-                        id, operation, text(receipt, "module"), text(receipt, "code"), HexFormat.of().parseHex(text(receipt, "details")));
-            } catch (IllegalArgumentException e) {
-                throw malformed("details");
-            }
-        }
-        List<byte[]> results = new ArrayList<>();
-        for (JsonNode result : receipt.path("results")) {
-            try {
-                results.add(HexFormat.of().parseHex(result.asText()));
-            } catch (IllegalArgumentException e) {
-                throw malformed("results");
-            }
-        }
-        return new TransactionResult.Ok(id, results);
-    }
-
-    private static String text(JsonNode answer, String member) throws IOException {
-        JsonNode value = answer.path(member);
-        if (!value.isTextual()) {
-            throw malformed(member);
-        }
-        return value.textValue();
-    }
-
-    /** A number that is not negative. */
-    private static long count(JsonNode answer, String member) throws IOException {
-        long number = number(answer, member);
-        if (number < 0) {
-            throw malformed(member);
-        }
-        return number;
-    }
-
-    private static long number(JsonNode answer, String member) throws IOException {
-        JsonNode value = answer.path(member);
-        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-            throw malformed(member);
-        }
-        return value.longValue();
-    }
-
-    private static Hash hash(JsonNode answer, String member) throws IOException {
+    private static <T> T bind(Supplier<T> reader) throws IOException {
         try {
-            return Hash.fromHex(answer.path(member).asText());
+            return reader.get();
         } catch (IllegalArgumentException e) {
-            throw malformed(member);
+            throw new IOException("malformed answer: " + e.getMessage(), e);
         }
-    }
-
-    private static IOException malformed(String member) {
-        return new IOException("the answer has no \"" + member + "\" of the right kind");
     }
 }

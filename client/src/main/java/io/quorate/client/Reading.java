@@ -1,7 +1,7 @@
 package io.quorate.client;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;
 

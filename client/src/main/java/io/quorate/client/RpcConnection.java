@@ -1,8 +1,8 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.protocol.types.Height;
 import java.io.IOException;
 import java.net.URI;

@@ -1,10 +1,13 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.LedgerEntries;
-import io.quorate.api.text.Quoted;
-import io.quorate.ledger.Ledger;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.ModuleSchemas;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.values.StoredValue;
@@ -15,6 +18,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /** Describes in one line what a receipt proves. */
 public final class Statement {
@@ -23,15 +27,17 @@ public final class Statement {
     /**
      * The description as text. User-chosen values are escaped by {@link Quoted}, so they can neither control a terminal
      * nor pass for a part of the statement.
+     *
+     * @param schemas those of the genesis that the receipt was verified with: see {@link OfflineVerifier#schemas}
      */
-    public static String of(Outcome.Proven proven) {
+    public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
         BlockHeader block = proven.under();
-        return claim(proven.claim(), block.time()) + ", as of block " + block.height() + " ("
+        return claim(proven.claim(), block.time(), schemas) + ", as of block " + block.height() + " ("
                 + instant(block.time()) + "), final by power " + proven.signed() + " of "
                 + proven.total();
     }
 
-    public static ObjectNode members(Outcome.Proven proven) {
+    public static ObjectNode members(Outcome.Proven proven, ModuleSchemas schemas) {
         ObjectNode out = JsonNodeFactory.instance.objectNode();
         if (proven.claim() instanceof Receipt.Entry entry) {
             out.put("kind", entry.kind()).put("name", entry.name());
@@ -39,6 +45,7 @@ public final class Statement {
             entry.value()
                     .ifPresent(value ->
                             describe(entry.kind(), value, proven.under().time(), out));
+            decoded(entry, schemas).ifPresent(json -> out.set("value", json));
             return out;
         }
         if (proven.claim() instanceof Receipt.Unexecuted unexecuted) {
@@ -50,7 +57,12 @@ public final class Statement {
         out.put("kind", "transaction").put("name", receipt.transaction().toString());
         out.put("ok", receipt instanceof TransactionResult.Ok);
         if (receipt instanceof TransactionResult.Failed failed) {
-            out.put("code", failed.code()).put("message", Ledger.SCHEMAS.message(failed));
+            out.put("code", failed.code()).put("message", schemas.message(failed));
+        } else if (receipt instanceof TransactionResult.Ok ok) {
+            out.putArray("results")
+                    .addAll(ok.results().stream()
+                            .map(result -> ProtoJson.ofResult(schemas, result))
+                            .toList());
         }
         return out;
     }
@@ -72,10 +84,12 @@ public final class Statement {
         }
     }
 
-    private static String claim(Receipt.Claim claim, BlockTime time) {
+    private static String claim(Receipt.Claim claim, BlockTime time, ModuleSchemas schemas) {
         if (claim instanceof Receipt.Entry entry) {
             return entry.value()
-                    .map(value -> present(entry, value, time))
+                    .map(value -> decoded(entry, schemas)
+                            .map(json -> entry.kind() + " " + Quoted.of(entry.name()) + " is " + Json.printable(json))
+                            .orElseGet(() -> present(entry, value, time)))
                     .orElseGet(() -> "there is no " + entry.kind() + " " + Quoted.of(entry.name()));
         }
         if (claim instanceof Receipt.Unexecuted unexecuted) {
@@ -86,7 +100,7 @@ public final class Statement {
         TransactionResult receipt = ((Receipt.Execution) claim).receipt();
         if (receipt instanceof TransactionResult.Failed failed) {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
-                    + failed.operation() + ": " + Quoted.of(Ledger.SCHEMAS.message(failed)) + ")";
+                    + failed.operation() + ": " + Quoted.of(schemas.message(failed)) + ")";
         }
         return "transaction " + receipt.transaction() + " was executed and succeeded";
     }
@@ -122,5 +136,10 @@ public final class Statement {
 
     private static String stored(StoredValue stored) {
         return "has the value " + Quoted.of(stored.value().toBytes()) + ", written by " + stored.owner();
+    }
+
+    private static Optional<JsonNode> decoded(Receipt.Entry entry, ModuleSchemas schemas) {
+        return schemas.table(entry.kind())
+                .flatMap(table -> entry.value().flatMap(value -> ProtoJson.of(table.prototype(), value)));
     }
 }

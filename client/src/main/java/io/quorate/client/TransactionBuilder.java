@@ -1,7 +1,7 @@
 package io.quorate.client;
 
-import io.quorate.crypto.signature.Signer;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;

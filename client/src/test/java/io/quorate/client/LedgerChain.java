@@ -1,22 +1,21 @@
 package io.quorate.client;
 
-import io.quorate.protocol.types.ChainId;
-import io.quorate.crypto.hash.Sha256;
+import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.chain.Chain;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
-import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.window.Absence;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.KeyProofs;
 import io.quorate.ledger.Ledger;
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.module.Operation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.port.Application.BlockContext;
@@ -33,6 +32,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -83,13 +83,24 @@ final class LedgerChain {
 
     private static Genesis specification(DevelopmentKeys... first) {
         VotingPower stake = new VotingPower(100);
-        return new Genesis(new ChainId(Sha256.hash(new byte[0])), "ledger-chain", true, new BlockTime(1_735_689_600_000L), SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), EPOCH, new BlockLimits(1 << 20, 5_000), Stream.of(first)
-                        .map(keys -> new Genesis.Member(
-                                keys.id(),
-                                keys.validator().publicKey(),
-                                keys.account().publicKey(),
-                                stake))
-                        .toList()).withStaking(new Staking(
+        return new Genesis(
+                        new ChainId(Sha256.hash(new byte[0])),
+                        "ledger-chain",
+                        true,
+                        new BlockTime(1_735_689_600_000L),
+                        SCHEME.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        EPOCH,
+                        new BlockLimits(1 << 20, 5_000),
+                        Stream.of(first)
+                                .map(keys -> new Genesis.Member(
+                                        keys.id(),
+                                        keys.validator().publicKey(),
+                                        keys.account().publicKey(),
+                                        stake))
+                                .toList())
+                .withStaking(new Staking(
                         Staking.DEFAULT.equivocationPenalty(),
                         Staking.DEFAULT.invalidProposalPenalty(),
                         true,
@@ -97,7 +108,8 @@ final class LedgerChain {
                         Stream.of(DevelopmentKeys.DAVE, DevelopmentKeys.EVE, DevelopmentKeys.FERDIE)
                                 .map(keys ->
                                         new Staking.Allotment(keys.account().publicKey(), stake))
-                                .toList())).withModules(Ledger.SPECS);
+                                .toList()))
+                .withModules(Ledger.SPECS);
     }
 
     /** A signed transaction with these operations. */

@@ -1,20 +1,21 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.genesis.GenesisFormat;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
@@ -40,7 +41,7 @@ class OfflineVerifierTest {
         Outcome protobuf = verifier.verify(StoredForms.encode(receipt), Optional.empty());
         assertThat(json).isInstanceOf(Outcome.Proven.class);
         assertThat(protobuf).isInstanceOf(Outcome.Proven.class);
-        return Statement.of((Outcome.Proven) json);
+        return Statement.of((Outcome.Proven) json, Ledger.SCHEMAS);
     }
 
     private static Operation vote(String instance, String value) {

@@ -1,14 +1,14 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.ledger.quorum.QuorumOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;

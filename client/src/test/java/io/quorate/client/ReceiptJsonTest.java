@@ -1,20 +1,20 @@
 package io.quorate.client;
 
-import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;

@@ -1,18 +1,21 @@
 package io.quorate.client;
 
-import io.quorate.api.text.Quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorate.protocol.types.Bytes;
+import com.google.protobuf.ByteString;
+import io.quorate.api.text.Quoted;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.proto.KvProto;
 import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -46,7 +49,15 @@ class StatementTest {
 
     private static String valued(String key, byte[] value) {
         StoredValue stored = new StoredValue(Bytes.of(value), OWNER, Height.ZERO);
-        return statement(new Receipt.Entry("key", key, Optional.of(stored.toBytes()), proof()));
+        return statement(new Receipt.Entry(
+                "key",
+                key,
+                Optional.of(KvProto.Entry.newBuilder()
+                        .setValue(ByteString.copyFrom(stored.value().toBytes()))
+                        .setOwner(ByteString.copyFrom(stored.owner().toBytes()))
+                        .build()
+                        .toByteArray()),
+                proof()));
     }
 
     private static SparseMerkleProof proof() {
@@ -71,7 +82,8 @@ class StatementTest {
                 Hash.ZERO,
                 Hash.ZERO);
         VotingPower power = new VotingPower(300);
-        return Statement.of(new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")));
+        return Statement.of(
+                new Outcome.Proven(claim, header, header, power, power, 1, false, List.of("ed25519")), Ledger.SCHEMAS);
     }
 
     @Test

@@ -1,12 +1,8 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.values.KvResult;
-import io.quorate.ledger.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Reading;
@@ -14,7 +10,11 @@ import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;

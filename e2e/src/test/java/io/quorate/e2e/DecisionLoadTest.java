@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.quorum.QuorumOperation;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -15,6 +14,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;

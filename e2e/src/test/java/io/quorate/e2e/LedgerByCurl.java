@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.Ledger;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -10,14 +9,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
+import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -101,8 +101,20 @@ final class LedgerByCurl implements AutoCloseable {
                     .put("stake", ALLOTTED);
         }
         ArrayNode modules = root.putArray("modules");
-ObjectNode quorum = modules.addObject().put("name", "quorum").put("version", 1).putObject("settings").put("maxInstances", INSTANCES).put("maxOpenDecisions", OPEN_DECISIONS).put("maxBytes", BYTES).put("retentionMillis", 1_000);
-modules.addObject().put("name", "kv").put("version", 1).putObject("settings").put("maxKeys", KEYS).put("maxBytes", BYTES);
+        ObjectNode quorum = modules.addObject()
+                .put("name", "quorum")
+                .put("version", 1)
+                .putObject("settings")
+                .put("maxInstances", INSTANCES)
+                .put("maxOpenDecisions", OPEN_DECISIONS)
+                .put("maxBytes", BYTES)
+                .put("retentionMillis", 1_000);
+        modules.addObject()
+                .put("name", "kv")
+                .put("version", 1)
+                .putObject("settings")
+                .put("maxKeys", KEYS)
+                .put("maxBytes", BYTES);
         ArrayNode weights = quorum.putArray("weights");
         weights.addObject().put("account", SEVEN.publicKey().toHex()).put("weight", 7);
         weights.addObject().put("account", HEAVY.publicKey().toHex()).put("weight", HEAVY_WEIGHT);

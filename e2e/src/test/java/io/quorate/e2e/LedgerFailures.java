@@ -1,37 +1,34 @@
 package io.quorate.e2e;
 
-import io.quorate.chain.ChainFailures;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumFailures;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.slashing.SlashingFailures;
-import io.quorate.chain.staking.StakingFailures;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.slashing.SubmitEvidence;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -248,52 +245,52 @@ final class LedgerFailures {
     // ---- each code
 
     /** Provokes a failure with this code. All operations before the last one would succeed. */
-    void provoke(FailureCode code) throws Exception {
+    void provoke(String code) throws Exception {
         Signer sender = ledger.newAccount();
         String one = ledger.name("instance");
         String two = ledger.name("instance");
         String topic = ledger.name("topic");
         switch (code) {
-            case MALFORMED_OPERATION -> evidenceInCompany(sender);
-            case NOT_REGISTERED -> fails(code, sender, vote(one, topic, "yes"));
-            case NOT_OWNER -> {
+            case "MALFORMED_OPERATION" -> evidenceInCompany(sender);
+            case "NOT_REGISTERED" -> fails(code, sender, vote(one, topic, "yes"));
+            case "NOT_OWNER" -> {
                 ledger.succeed(sender, List.of(register(one), put(one, "mine")));
                 fails(code, ledger.newAccount(), vote(one, topic, "yes"));
                 fails(code, ledger.newAccount(), put(one, "not mine"));
             }
-            case INSTANCE_TAKEN -> {
+            case "INSTANCE_TAKEN" -> {
                 ledger.succeed(sender, register(one));
                 fails(code, ledger.newAccount(), register(one));
             }
-            case INVALID_TOTAL -> {
+            case "INVALID_TOTAL" -> {
                 fails(code, sender, register(one), vote(one, topic, "yes", 0));
                 fails(code, sender, register(one), vote(one, topic, "yes", 1_001));
             }
-            case NO_SUCH_DECISION -> {
+            case "NO_SUCH_DECISION" -> {
                 fails(code, sender, register(one), commit(one, topic, "yes"));
                 fails(code, sender, new QuorumOperation.PruneDecision(topic));
             }
-            case RULES_MISMATCH -> {
+            case "RULES_MISMATCH" -> {
                 // ledger.md, Decisions: a later, different total fails
                 fails(code, sender, register(one), register(two), vote(one, topic, "a", 5), vote(two, topic, "a", 4));
                 fails(code, sender, register(one), open(topic, 3), commit(one, topic, "yes"));
                 fails(code, sender, open(topic, 3), open(topic, 4));
             }
-            case DECISION_CLOSED ->
+            case "DECISION_CLOSED" ->
                 fails(code, sender, register(one), register(two), vote(one, topic, "a", 1), vote(two, topic, "a"));
-            case ALREADY_OPENED -> fails(code, sender, open(topic, 3), open(topic, 3));
-            case ALREADY_PRUNED -> pruning(sender, one, topic);
-            case DEADLINE_PASSED ->
+            case "ALREADY_OPENED" -> fails(code, sender, open(topic, 3), open(topic, 3));
+            case "ALREADY_PRUNED" -> pruning(sender, one, topic);
+            case "DEADLINE_PASSED" ->
                 fails(code, sender, open(topic, 3, new BallotRule.Open(Optional.of(new BlockTime(1)))));
-            case TOO_EARLY ->
+            case "TOO_EARLY" ->
                 fails(code, sender, register(one), vote(one, topic, "a"), new QuorumOperation.PruneDecision(topic));
-            case TOO_LATE -> {
+            case "TOO_LATE" -> {
                 Sealed sealed = revealing(3, 2);
                 fails(code, sealed.sender(), commit(sealed.instance(2), sealed.topic(), "yes"));
             }
-            case NO_WEIGHT -> fails(code, sender, register(one), open(topic, Weighting.EFFECTIVE, one));
-            case WEIGHT_LIMIT -> tooHeavy(topic);
-            case NOT_IN_ELECTORATE ->
+            case "NO_WEIGHT" -> fails(code, sender, register(one), open(topic, Weighting.EFFECTIVE, one));
+            case "WEIGHT_LIMIT" -> tooHeavy(topic);
+            case "NOT_IN_ELECTORATE" ->
                 fails(
                         code,
                         sender,
@@ -301,16 +298,16 @@ final class LedgerFailures {
                         register(two),
                         open(topic, Weighting.EQUAL, one),
                         vote(two, topic, "a"));
-            case NO_COMMITMENT, INVALID_REVEAL -> {
+            case "NO_COMMITMENT", "INVALID_REVEAL" -> {
                 Sealed sealed = revealing(3, 2);
-                fails(QuorumFailures.NO_COMMITMENT, sealed.sender(), reveal(sealed.instance(2), sealed.topic(), "yes"));
-                fails(QuorumFailures.INVALID_REVEAL, sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "no"));
+                fails("NO_COMMITMENT", sealed.sender(), reveal(sealed.instance(2), sealed.topic(), "yes"));
+                fails("INVALID_REVEAL", sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "no"));
             }
-            case ALREADY_VOTED -> {
+            case "ALREADY_VOTED" -> {
                 fails(code, sender, register(one), vote(one, topic, "a"), vote(one, topic, "a"));
                 fails(code, sender, register(one), vote(one, topic, "a"), vote(one, topic, "b"));
             }
-            case ELECTORATE_FULL ->
+            case "ELECTORATE_FULL" ->
                 fails(
                         code,
                         sender,
@@ -319,47 +316,48 @@ final class LedgerFailures {
                         open(topic, 1, secretUntilLater()),
                         commit(one, topic, "yes"),
                         commit(two, topic, "yes"));
-            case NO_SUCH_KEY -> fails(code, sender, new KvOperation.DeleteValue(one, Optional.empty()));
-            case VALUE_MISMATCH -> {
+            case "NO_SUCH_KEY" -> fails(code, sender, new KvOperation.DeleteValue(one, Optional.empty()));
+            case "VALUE_MISMATCH" -> {
                 Optional<KvOperation.Expected> none = Optional.of(new KvOperation.Expected.Absent());
                 fails(code, sender, put(one, "a"), new KvOperation.PutValue(one, text("b"), none));
                 fails(code, sender, put(one, "a"), new KvOperation.DeleteValue(one, Optional.of(text("b"))));
             }
-            case NOT_A_VALIDATOR -> {
+            case "NOT_A_VALIDATOR" -> {
                 fails(code, sender, join("nobody", sender, ledger.newAccount()));
                 fails(code, sender, new StakingOperation.Leave());
                 fails(code, sender, grant(topic, sender.publicKey(), 1));
             }
-            case CHANGE_PENDING -> fails(code, alice(), rotated(ledger.newAccount()), rotated(ledger.newAccount()));
-            case ALREADY_A_VALIDATOR -> fails(code, alice(), join("alice", alice(), ledger.newAccount()));
-            case NOT_JAILED -> fails(code, alice(), new StakingOperation.Unjail());
-            case KEY_TAKEN -> fails(code, alice(), rotated(BOB.validator().signer()));
-            case INVALID_KEY, INVALID_PROOF -> badKeys();
-            case GRANT_MISMATCH ->
+            case "CHANGE_PENDING" -> fails(code, alice(), rotated(ledger.newAccount()), rotated(ledger.newAccount()));
+            case "ALREADY_A_VALIDATOR" -> fails(code, alice(), join("alice", alice(), ledger.newAccount()));
+            case "NOT_JAILED" -> fails(code, alice(), new StakingOperation.Unjail());
+            case "KEY_TAKEN" -> fails(code, alice(), rotated(BOB.validator().signer()));
+            case "INVALID_KEY", "INVALID_PROOF" -> badKeys();
+            case "GRANT_MISMATCH" ->
                 fails(code, alice(), grant(topic, sender.publicKey(), 1), grant(topic, sender.publicKey(), 2));
-            case ALREADY_SIGNED ->
+            case "ALREADY_SIGNED" ->
                 fails(code, alice(), grant(topic, sender.publicKey(), 1), grant(topic, sender.publicKey(), 1));
-            case STAKE_LIMIT -> fails(code, alice(), grant(topic, sender.publicKey(), 1L << 61));
-            case FUTURE_EVIDENCE, INVALID_EVIDENCE -> badEvidence(sender);
-            case TOO_MANY_INSTANCES -> fails(code, sender, many(LedgerByCurl.INSTANCES + 1, name -> register(name)));
-            case TOO_MANY_OPEN_DECISIONS ->
+            case "STAKE_LIMIT" -> fails(code, alice(), grant(topic, sender.publicKey(), 1L << 61));
+            case "FUTURE_EVIDENCE", "INVALID_EVIDENCE" -> badEvidence(sender);
+            case "TOO_MANY_INSTANCES" -> fails(code, sender, many(LedgerByCurl.INSTANCES + 1, name -> register(name)));
+            case "TOO_MANY_OPEN_DECISIONS" ->
                 fails(code, sender, many(LedgerByCurl.OPEN_DECISIONS + 1, name -> open(name, 3)));
-            case TOO_MANY_KEYS -> fails(code, sender, many(LedgerByCurl.KEYS + 1, name -> put(name, "a")));
-            case STATE_QUOTA_EXCEEDED ->
+            case "TOO_MANY_KEYS" -> fails(code, sender, many(LedgerByCurl.KEYS + 1, name -> put(name, "a")));
+            case "STATE_QUOTA_EXCEEDED" ->
                 fails(code, sender, many(2, name -> put(name, "x".repeat(LedgerByCurl.BYTES / 2))));
-            case JAILED_FOR_GOOD,
-                    JAILED,
-                    NO_STAKE,
-                    ALREADY_GRANTED,
-                    ALREADY_PUNISHED,
-                    LINE_FULL,
-                    EVIDENCE_TOO_OLD,
-                    WORK_LIMIT_EXCEEDED -> throw new IllegalStateException(code + " has a test of its own");
+            case "JAILED_FOR_GOOD",
+                    "JAILED",
+                    "NO_STAKE",
+                    "ALREADY_GRANTED",
+                    "ALREADY_PUNISHED",
+                    "LINE_FULL",
+                    "EVIDENCE_TOO_OLD",
+                    "WORK_LIMIT_EXCEEDED" -> throw new IllegalStateException(code + " has a test of its own");
+            default -> throw new IllegalStateException(code + " has no test");
         }
     }
 
-    private void fails(FailureCode code, Signer sender, Operation... operations) throws Exception {
-        ledger.fails(code.name(), sender, List.of(operations));
+    private void fails(String code, Signer sender, Operation... operations) throws Exception {
+        ledger.fails(code, sender, List.of(operations));
     }
 
     private interface Maker {
@@ -383,7 +381,7 @@ final class LedgerFailures {
     /** Evidence must be the only operation in its transaction. The check for malformed operations comes first. */
     private void evidenceInCompany(Signer sender) throws Exception {
         Operation evidence = equivocation(seat(), ALICE.validator().signer(), 1);
-        fails(ChainFailures.MALFORMED_OPERATION, sender, new StakingOperation.Leave(), evidence);
+        fails("MALFORMED_OPERATION", sender, new StakingOperation.Leave(), evidence);
     }
 
     private ObjectNode seat() throws Exception {
@@ -392,10 +390,10 @@ final class LedgerFailures {
 
     private void badEvidence(Signer sender) throws Exception {
         Signer votes = ALICE.validator().signer();
-        fails(SlashingFailures.FUTURE_EVIDENCE, sender, equivocation(seat(), votes, 1_000_000));
+        fails("FUTURE_EVIDENCE", sender, equivocation(seat(), votes, 1_000_000));
         ObjectNode seat = seat();
         fails(
-                SlashingFailures.INVALID_EVIDENCE,
+                "INVALID_EVIDENCE",
                 sender,
                 equivocation(seat, sender, seat.path("epoch").asLong()));
     }
@@ -404,9 +402,9 @@ final class LedgerFailures {
         byte[] noPoint = new byte[32];
         Arrays.fill(noPoint, (byte) 0xff);
         Signature none = Signature.of(new byte[64]);
-        fails(StakingFailures.INVALID_KEY, alice(), new StakingOperation.RotateKey(PublicKey.of(noPoint), none, none));
+        fails("INVALID_KEY", alice(), new StakingOperation.RotateKey(PublicKey.of(noPoint), none, none));
         fails(
-                QuorumFailures.INVALID_PROOF,
+                "INVALID_PROOF",
                 alice(),
                 new StakingOperation.RotateKey(ledger.newAccount().publicKey(), none, none));
     }
@@ -426,7 +424,7 @@ final class LedgerFailures {
         ledger.succeed(sender, List.of(register(instance), vote(instance, topic, "yes", 1)));
         ledger.await(ledger.now().plus(Duration.ofSeconds(2)));
         Operation prune = new QuorumOperation.PruneDecision(topic);
-        fails(QuorumFailures.NOT_INSTANCE_OWNER, ledger.newAccount(), prune);
-        fails(QuorumFailures.ALREADY_PRUNED, sender, prune, prune);
+        fails("NOT_INSTANCE_OWNER", ledger.newAccount(), prune);
+        fails("ALREADY_PRUNED", sender, prune, prune);
     }
 }

@@ -1,12 +1,5 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.values.KvResult;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.slashing.Slashed;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.staking.StakingResult;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
@@ -30,20 +23,27 @@ import static org.junit.jupiter.params.provider.EnumSource.Mode.EXCLUDE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.Slash;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.StakingResult;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.LedgerFailures.Sealed;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
@@ -622,8 +622,10 @@ class LedgerTableTest {
             Result first = ledger().succeed(sealed.sender(), reveal(sealed.instance(1), sealed.topic(), "no"));
             Result second = ledger().succeed(sealed.sender(), reveal(sealed.instance(0), sealed.topic(), "yes"));
 
-            assertThat(first).isEqualTo(new QuorumResult.Voted(sealed.topic(), 1, 2, Status.REVEALING, Optional.empty()));
-            assertThat(second).isEqualTo(new QuorumResult.Voted(sealed.topic(), 2, 2, Status.DECIDED, Optional.of("yes")));
+            assertThat(first)
+                    .isEqualTo(new QuorumResult.Voted(sealed.topic(), 1, 2, Status.REVEALING, Optional.empty()));
+            assertThat(second)
+                    .isEqualTo(new QuorumResult.Voted(sealed.topic(), 2, 2, Status.DECIDED, Optional.of("yes")));
         }
 
         /** A commitment includes the name of its instance, so a copied commitment can never be revealed. */
@@ -714,7 +716,7 @@ class LedgerTableTest {
                 "WORK_LIMIT_EXCEEDED",
                 "EVIDENCE_TOO_OLD"
             })
-    void code(FailureCode code) throws Exception {
+    void code(String code) throws Exception {
         failures().provoke(code);
     }
 

@@ -1,20 +1,20 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.quorum.QuorumOperation;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;

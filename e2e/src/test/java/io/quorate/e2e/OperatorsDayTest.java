@@ -1,18 +1,18 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.values.KvOperation;
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
 import static io.quorate.crypto.keystore.DevelopmentKeys.CHARLIE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.cli.CommandResult;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import java.nio.file.Path;
 import java.time.Duration;

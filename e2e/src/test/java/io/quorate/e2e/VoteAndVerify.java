@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
@@ -11,6 +10,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -43,7 +43,7 @@ public final class VoteAndVerify {
         Receipt receipt = client.receipt(new About.Decision("deploy"), Optional.empty());
         Outcome outcome = verifier.verify(receipt, Optional.empty());
         if (outcome instanceof Outcome.Proven proven) {
-            System.out.println("proven: " + Statement.of(proven));
+            System.out.println("proven: " + Statement.of(proven, verifier.schemas()));
         } else if (outcome instanceof Outcome.Refused refused) {
             System.out.println("refused at " + refused.check() + ": " + refused.reason());
         }

@@ -1,33 +1,33 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.protocol.types.Transaction;
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.Chain;
-import io.quorate.chain.module.ChainModule;
-import io.quorate.chain.proto.ChainProto;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.ledger.values.KvModule;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.proto.KvProto;
-import io.quorate.ledger.values.KvResult;
-import java.util.List;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.ModuleSchemas;
-import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
-import io.quorate.ledger.quorum.QuorumModule;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.chain.module.Result;
-import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.chain.proto.ChainProto;
 import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingResult;
-import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.proto.KvProto;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.quorum.QuorumModule;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.ledger.values.KvModule;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Transaction;
+import java.util.List;
+
 /** The built-in modules together, for programs that link them. */
 public final class Ledger {
     /** The modules, in their default order. */
@@ -37,7 +37,8 @@ public final class Ledger {
     public static final ModuleSchemas SCHEMAS = ModuleSchemas.of(List.of(QuorumModule.SCHEMA, KvModule.SCHEMA));
 
     /** Their entries in a genesis, with the default settings. */
-    public static final List<ModuleSpec> SPECS = List.of(QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()));
+    public static final List<ModuleSpec> SPECS = List.of(
+            QuorumModule.SCHEMA.spec(QuorumModule.SCHEMA.settings()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings()));
 
     private Ledger() {}
 
@@ -45,7 +46,6 @@ public final class Ledger {
     public static Chain chain(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
         return new Chain(genesis, MODULES, votes, transactions, ModuleErrors.IGNORE);
     }
-
 
     /**
      * Decodes an operation of a built-in module, of staking or of slashing into its record.
@@ -56,7 +56,8 @@ public final class Ledger {
         ChainProto.Operation envelope = Operation.envelope(encoded);
         ByteString call = envelope.getCall();
         return switch (envelope.getModule()) {
-            case QuorumModule.NAME -> QuorumOperation.of(Encoding.decodeStrictly(QuorumProto.Call.getDefaultInstance(), call));
+            case QuorumModule.NAME ->
+                QuorumOperation.of(Encoding.decodeStrictly(QuorumProto.Call.getDefaultInstance(), call));
             case KvModule.NAME -> KvOperation.of(Encoding.decodeStrictly(KvProto.Call.getDefaultInstance(), call));
             case StakingOperation.MODULE -> StakingOperation.decode(call);
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);

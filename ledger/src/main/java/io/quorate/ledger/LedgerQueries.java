@@ -1,26 +1,26 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.values.KvModule;
-import io.quorate.ledger.proto.KvProto;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.ballots.Ballot;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Opening;
-import io.quorate.ledger.decisions.Rules;
-import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.ledger.decisions.Instance;
+import io.quorate.ledger.decisions.Opening;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.proto.KvProto;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.values.KvModule;
 import io.quorate.ledger.values.StoredValue;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -28,8 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.function.Supplier;
 
 /**
  * Reads decisions, instances and values from a state. As thread-safe as the state. Each call reads a bounded number of
@@ -100,8 +98,7 @@ public record LedgerQueries(ReadableState state) {
      * @param now the time of the state's last block or later; deadlines up to this time have passed
      */
     public Optional<DecisionView> decision(String topic, BlockTime now) {
-        return Decisions.find(tables(), topic)
-                .map(decision -> view(decision, now));
+        return Decisions.find(tables(), topic).map(decision -> view(decision, now));
     }
 
     public Optional<InstanceView> instance(String id) {
@@ -115,24 +112,20 @@ public record LedgerQueries(ReadableState state) {
                 .map(found -> new ValueView(key, found.value(), found.owner(), found.height()));
     }
 
-
-
-
-
-
-
-
-
     public Usage usage(PublicKey sender) {
         QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, sender.toHex());
-KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, sender.toHex());
-return new Usage(quorum.getInstances(), quorum.getOpenDecisions(), values.getKeys(), quorum.getBytes() + values.getBytes());
+        KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, sender.toHex());
+        return new Usage(
+                quorum.getInstances(),
+                quorum.getOpenDecisions(),
+                values.getKeys(),
+                quorum.getBytes() + values.getBytes());
     }
 
     public Summary summary() {
         QuorumProto.Totals totals = tables().getOrDefault(QuorumTables.TOTALS, "");
-long keys = tables().getOrDefault(KvModule.TOTALS, "").getKeys();
-return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances(), keys);
+        long keys = tables().getOrDefault(KvModule.TOTALS, "").getKeys();
+        return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances(), keys);
     }
 
     /**
@@ -161,7 +154,6 @@ return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstanc
         }
     }
 
-
     /** Key of a decision's entry, for proofs. {@link Decision#fromBytes} decodes it. */
     public static StateKey decisionKey(String topic) {
         return TableKeys.of(QuorumTables.DECISIONS, topic);
@@ -177,12 +169,13 @@ return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstanc
         return TableKeys.of(KvModule.VALUES, key);
     }
 
-
-
     private DecisionView view(Decision decision, BlockTime now) {
         List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
-        List<SealedBallot> sealed = decision.rules().isSecret() ? ballots.stream().map(SealedBallot::of).toList() : List.of();
-        List<Ballot> votes = ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
+        List<SealedBallot> sealed = decision.rules().isSecret()
+                ? ballots.stream().map(SealedBallot::of).toList()
+                : List.of();
+        List<Ballot> votes =
+                ballots.stream().flatMap(ballot -> Ballot.of(ballot).stream()).toList();
         Map<String, Long> weights = new LinkedHashMap<>();
         votes.forEach(vote -> weights.merge(vote.value(), vote.weight(), Math::addExact));
         List<Tally> tally = new ArrayList<>();
@@ -214,7 +207,7 @@ return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstanc
                 decision.pruned());
     }
 
-private StateReader tables() {
-return new TableReader(state);
-}
+    private StateReader tables() {
+        return new TableReader(state);
+    }
 }

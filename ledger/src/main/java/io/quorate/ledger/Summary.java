@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-
 /**
  * Counts of the whole state.
  *

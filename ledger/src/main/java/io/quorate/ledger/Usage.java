@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-
 /**
  * A sender's use of the resources that are limited per sender (ledger.md, Decisions).
  *

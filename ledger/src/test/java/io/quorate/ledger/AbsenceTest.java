@@ -1,10 +1,10 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.ChainQueries;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.window.Absence;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;

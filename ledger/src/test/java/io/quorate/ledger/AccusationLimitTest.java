@@ -1,11 +1,11 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.Chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.Signature;
-import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.Chain;
 import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;

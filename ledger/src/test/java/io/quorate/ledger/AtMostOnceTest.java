@@ -1,20 +1,20 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.Chain;
-import io.quorate.ledger.values.KvOperation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
 import io.quorate.chain.staking.Production;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
-import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -62,7 +62,8 @@ class AtMostOnceTest {
     void aTransactionThatEveryStateRefusesIsFutile() {
         BlockTime now = chain.time();
         Duration hours = Duration.ofHours(2);
-        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, OPERATION), now)).isFalse();
+        assertThat(chain.ledger().isFutile(chain.transaction(ANNA, OPERATION), now))
+                .isFalse();
         assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(MINUTE), OPERATION), now.plus(hours)))
                 .isTrue();
         assertThat(chain.ledger().isFutile(chain.transaction(ANNA, now.plus(hours), OPERATION), now))

@@ -1,17 +1,17 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.staking.StakingResult;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.staking.ActivationQueue;
-import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.chain.staking.StakingResult;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;

@@ -1,21 +1,21 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;

@@ -1,20 +1,18 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumFailures;
-import io.quorate.chain.module.Failure;
-import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.quorum.QuorumFailures;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
-import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,23 +31,29 @@ class FailureTest {
 
     @Test
     void codesAndVariantsStayTheSame() {
-        Golden.check("failures.txt", Ledger.SCHEMAS.all().stream().flatMap(schema -> schema.failures().stream().map(reason -> schema.name() + " " + reason.code() + " " + reason.variant())).toList());
+        Golden.check(
+                "failures.txt",
+                Ledger.SCHEMAS.all().stream()
+                        .flatMap(schema -> schema.failures().stream()
+                                .map(reason -> schema.name() + " " + reason.code() + " " + reason.variant()))
+                        .toList());
     }
 
     @Test
     void detailsHaveAFixedEncoding() {
         Failure failure = new Failure("CODE", 2, List.of(-1, "a", PublicKey.fromHex("abcd")));
 
-        assertThat(HexFormat.of().formatHex(failure.encodeDetails())).isEqualTo("0802" + "12020801" + "1203120161" + "12041a02abcd");
+        assertThat(HexFormat.of().formatHex(failure.encodeDetails()))
+                .isEqualTo("0802" + "12020801" + "1203120161" + "12041a02abcd");
         assertThat(Failure.of(failure.toResult(ID, 0, "kv"))).isEqualTo(failure);
     }
-
 
     @Test
     void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
         TransactionResult receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) receipt)).isEqualTo("instance web-1 is not registered");
+        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) receipt))
+                .isEqualTo("instance web-1 is not registered");
         assertThat(new String(receipt.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
                 .doesNotContain("instance");
@@ -62,7 +66,9 @@ class FailureTest {
                             ID, 0, "quorum", "NOT_REGISTERED", HexFormat.of().parseHex(details))))
                     .isEqualTo("this version cannot decode the details of the failure");
         }
-        assertThat(Ledger.SCHEMAS.message(QuorumFailures.NOT_REGISTERED.with("\u001b[2J{}").toResult(ID, 0, "quorum"))).isEqualTo("instance ?[2J{} is not registered");
+        assertThat(Ledger.SCHEMAS.message(
+                        QuorumFailures.NOT_REGISTERED.with("\u001b[2J{}").toResult(ID, 0, "quorum")))
+                .isEqualTo("instance ?[2J{} is not registered");
     }
 
     @Test
@@ -79,12 +85,12 @@ class FailureTest {
         assertThat(byMessage).hasSizeGreaterThan(20).allSatisfy((message, bytes) -> {
             Transaction sent = chain.transactionOf(
                     LedgerTestChain.ANNA, chain.time().plus(LedgerTestChain.MINUTE), List.of(bytes));
-            TransactionResult.Failed failed = (TransactionResult.Failed) chain.block(sent).get(0);
-assertThat(failed.code()).isEqualTo(message.contains("built-in") ? "UNKNOWN_MODULE" : MALFORMED);
-assertThat(failed.details()).isEmpty();
+            TransactionResult.Failed failed =
+                    (TransactionResult.Failed) chain.block(sent).get(0);
+            assertThat(failed.code()).isEqualTo(message.contains("built-in") ? "UNKNOWN_MODULE" : MALFORMED);
+            assertThat(failed.details()).isEmpty();
         });
     }
-
 
     private static Stream<byte[]> mutated() {
         Random random = new Random(11);
@@ -117,5 +123,4 @@ assertThat(failed.details()).isEmpty();
                         new SubmitEvidence(StakingChain.of(1, 1).equivocation("b", new Epoch(1), 4))))
                 .isEqualTo(FailureCode.MALFORMED_OPERATION);
     }
-
 }

@@ -3,8 +3,6 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -12,6 +10,8 @@ import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;

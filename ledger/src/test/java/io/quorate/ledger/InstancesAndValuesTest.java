@@ -1,19 +1,19 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.values.KvResult;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.module.Failure;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Failure;
 import io.quorate.ledger.LedgerQueries.ValueView;
 import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.ledger.values.KvOperation.DeleteValue;
 import io.quorate.ledger.values.KvOperation.Expected;
 import io.quorate.ledger.values.KvOperation.PutValue;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
@@ -26,10 +26,12 @@ class InstancesAndValuesTest {
 
     @Test
     void registeringAgainByTheSameKeyChangesNothing() {
-        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new QuorumResult.Registered("i", ANNA, true));
+        assertThat(chain.succeed(ANNA, new RegisterInstance("i")))
+                .isEqualTo(new QuorumResult.Registered("i", ANNA, true));
         LedgerQueries.InstanceView first = chain.queries().instance("i").orElseThrow();
 
-        assertThat(chain.succeed(ANNA, new RegisterInstance("i"))).isEqualTo(new QuorumResult.Registered("i", ANNA, false));
+        assertThat(chain.succeed(ANNA, new RegisterInstance("i")))
+                .isEqualTo(new QuorumResult.Registered("i", ANNA, false));
         assertThat(chain.queries().instance("i")).contains(first);
         assertThat(first.height()).isEqualTo(new Height(1));
         assertThat(chain.queries().summary().instances()).isEqualTo(1);

@@ -1,16 +1,16 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.TopicModel.Act;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
-import io.quorate.ledger.ballots.SealedBallot;
+import io.quorate.ledger.quorum.QuorumEvents;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;

@@ -1,18 +1,18 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.ChainQueries;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.LedgerQueries.DecisionSummary;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.values.KvOperation.PutValue;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,9 @@ class LedgerQueriesTest {
 
     @Test
     void genesisCreatesTheValidatorsAccounts() {
-        ValidatorAccount bob =
-                new ChainQueries(chain.state()).validator(LedgerTestChain.key("bob account")).orElseThrow();
+        ValidatorAccount bob = new ChainQueries(chain.state())
+                .validator(LedgerTestChain.key("bob account"))
+                .orElseThrow();
         assertThat(bob.name()).isEqualTo("bob");
         assertThat(bob.keys().map(ValidatorAccount.Keys::current)).contains(LedgerTestChain.key("bob votes"));
         assertThat(bob.stake()).isEqualTo(new VotingPower(10));

@@ -1,10 +1,10 @@
 package io.quorate.ledger;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -90,7 +90,18 @@ final class LedgerTestChain {
 
     private static Genesis genesis(BlockTime time, long alice, long bob, long charlie) {
         List<Genesis.Member> members = List.of(member("alice", alice), member("bob", bob), member("charlie", charlie));
-        return new Genesis(CHAIN, "test", true, time, "ed25519", Duration.ofMillis(500), MINUTE, MINUTE, new BlockLimits(1 << 20, 10_000), members).withModules(Ledger.SPECS);
+        return new Genesis(
+                        CHAIN,
+                        "test",
+                        true,
+                        time,
+                        "ed25519",
+                        Duration.ofMillis(500),
+                        MINUTE,
+                        MINUTE,
+                        new BlockLimits(1 << 20, 10_000),
+                        members)
+                .withModules(Ledger.SPECS);
     }
 
     private static Genesis.Member member(String name, long stake) {

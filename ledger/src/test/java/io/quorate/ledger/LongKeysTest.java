@@ -1,11 +1,10 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
@@ -13,6 +12,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;

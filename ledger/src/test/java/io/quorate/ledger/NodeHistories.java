@@ -1,8 +1,8 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.Chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
 import io.quorate.chain.state.StateTree;
 import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.port.Application.BlockContext;

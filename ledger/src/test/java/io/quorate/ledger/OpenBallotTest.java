@@ -1,19 +1,19 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
 import java.util.ArrayList;

@@ -1,47 +1,47 @@
 package io.quorate.ledger;
 
-import java.util.ArrayList;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.chain.staking.StakingResult;
-import io.quorate.ledger.values.KvResult;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.slashing.Slashed;
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.Slash;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.chain.staking.StakingResult;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
-import io.quorate.ledger.values.KvOperation.DeleteValue;
-import io.quorate.ledger.values.KvOperation.Expected;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
-import io.quorate.ledger.values.KvOperation.PutValue;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
-import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.ledger.values.KvOperation.DeleteValue;
+import io.quorate.ledger.values.KvOperation.Expected;
+import io.quorate.ledger.values.KvOperation.PutValue;
+import io.quorate.ledger.values.KvResult;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.VotingPower;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -110,10 +110,12 @@ class OperationTest {
     void theEncodingStaysTheSame() {
         assertThat(hex(new PutValue("k", Bytes.ofText("v"), Optional.of(new Expected.Absent()))))
                 .isEqualTo("0a026b76" + "120a" + "0a08" + "0a016b" + "120176" + "1801");
-        Golden.check("operations.txt", operations().stream().map(operation -> operation.getClass().getSimpleName() + " " + hex(operation)).toList());
+        Golden.check(
+                "operations.txt",
+                operations().stream()
+                        .map(operation -> operation.getClass().getSimpleName() + " " + hex(operation))
+                        .toList());
     }
-
-
 
     @Test
     void aCommitmentHashesItsPartsWithLengthPrefixes() {
@@ -157,7 +159,9 @@ class OperationTest {
         assertThat(QuorumOperation.of(call.build())).isEqualTo(listing("a", "b"));
 
         call.getOpenBuilder().getListedBuilder().addIds("b");
-        assertThatIllegalArgumentException().isThrownBy(() -> QuorumOperation.of(call.build())).withMessage("an electorate lists an instance twice");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> QuorumOperation.of(call.build()))
+                .withMessage("an electorate lists an instance twice");
     }
 
     private static OpenDecision listing(String... instances) {
@@ -250,7 +254,10 @@ class OperationTest {
     @Test
     void resultsAreEncodedAndDecoded() {
         List<String> lines = new ArrayList<>();
-        for (Result result : List.of(new StakingResult.Queued(0), new StakingResult.Rotating(LedgerTestChain.ANNA), new StakingResult.Granted(new VotingPower(1), new VotingPower(2), false),
+        for (Result result : List.of(
+                new StakingResult.Queued(0),
+                new StakingResult.Rotating(LedgerTestChain.ANNA),
+                new StakingResult.Granted(new VotingPower(1), new VotingPower(2), false),
                 new QuorumResult.Registered("i", LedgerTestChain.ANNA, true),
                 new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
                 new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),
@@ -263,7 +270,8 @@ class OperationTest {
             byte[] bytes = result.encode();
             assertThat(Ledger.result(bytes)).isEqualTo(result);
             lines.add(result.getClass().getSimpleName() + " " + HexFormat.of().formatHex(bytes));
-            assertThatIllegalArgumentException().isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
         }
         Golden.check("results.txt", lines);
     }

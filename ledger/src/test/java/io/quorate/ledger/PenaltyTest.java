@@ -1,20 +1,20 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.slashing.EvidenceRules;
-import io.quorate.chain.slashing.Slashed;
-import io.quorate.chain.module.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quorate.chain.module.Result;
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.Slash.Reason;
+import io.quorate.chain.slashing.Slashed;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.Leave;
+import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;

@@ -1,15 +1,15 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.Chain;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
@@ -86,7 +86,8 @@ class ProposedBlockTest {
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
         chain.nextAt(deadline.plus(LedgerTerms.DEFAULT.retention().plusHours(1)));
         chain.block();
-        chain.succeed(ANNA, topics.stream().map(QuorumOperation.PruneDecision::new).toArray(Operation[]::new));
+        chain.succeed(
+                ANNA, topics.stream().map(QuorumOperation.PruneDecision::new).toArray(Operation[]::new));
 
         Execution proposed = propose(votes(electors.get(0), "x"));
 
@@ -106,8 +107,8 @@ class ProposedBlockTest {
 
     private List<Transaction> votes(String instance, String value) {
         return IntStream.range(0, 2_000)
-                .mapToObj(i ->
-                        chain.transaction(ANNA, new QuorumOperation.CastVote(instance, "d" + i, value, Optional.empty())))
+                .mapToObj(i -> chain.transaction(
+                        ANNA, new QuorumOperation.CastVote(instance, "d" + i, value, Optional.empty())))
                 .toList();
     }
 
@@ -135,7 +136,9 @@ class ProposedBlockTest {
                 .mapToObj(i -> chain.transaction(
                         ANNA,
                         new QuorumOperation.OpenDecision("t" + i, rules),
-                        failing ? new QuorumOperation.PruneDecision("none") : new QuorumOperation.RegisterInstance("e0")))
+                        failing
+                                ? new QuorumOperation.PruneDecision("none")
+                                : new QuorumOperation.RegisterInstance("e0")))
                 .toList();
 
         List<TransactionResult> receipts = propose(openings).receipts();

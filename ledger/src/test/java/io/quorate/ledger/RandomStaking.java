@@ -1,7 +1,7 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.staking.StakingOperation.Unjail;
 import io.quorate.protocol.types.Epoch;
 import java.util.ArrayList;

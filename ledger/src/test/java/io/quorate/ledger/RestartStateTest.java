@@ -1,20 +1,20 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.Chain;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.snapshot.DerivedEntries;
-import io.quorate.chain.snapshot.RestartState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.snapshot.DerivedEntries;
+import io.quorate.chain.snapshot.RestartState;
 import io.quorate.chain.state.StateTree;
 import io.quorate.chain.window.Absence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
@@ -113,7 +113,8 @@ class RestartStateTest {
         chain.restart(7);
         chain.block(old.expiry().plus(Duration.ofMinutes(2)), List.of());
 
-        assertThat(new ChainQueries(chain.state()).absence(old.id(), old.expiry())).isEqualTo(new Absence.Executed());
+        assertThat(new ChainQueries(chain.state()).absence(old.id(), old.expiry()))
+                .isEqualTo(new Absence.Executed());
     }
 
     @Test

@@ -1,23 +1,23 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.Bytes;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.values.KvOperation.PutValue;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
@@ -67,7 +67,7 @@ class RestoredAtTheLimitTest {
             assertThat(on(restored, block)).isInstanceOfSatisfying(Execution.class, actual -> {
                 assertThat(actual.stateRoot()).isEqualTo(expected.stateRoot());
                 assertThat(actual.work()).isEqualTo(expected.work());
-                            });
+            });
         }
         for (List<Transaction> over : List.of(block(votes, padding + 1), block(LONG_VOTES, 0))) {
             assertThat(on(restored, over)).isInstanceOf(Outcome.Invalid.class).isEqualTo(executed(over));

@@ -1,9 +1,9 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.snapshot.DerivedEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.port.ReadableState;

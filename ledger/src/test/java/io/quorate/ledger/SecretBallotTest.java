@@ -1,7 +1,5 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.ledger.ballots.Commitment;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.commitment;
 import static io.quorate.ledger.Poll.listed;
@@ -9,17 +7,19 @@ import static io.quorate.ledger.Poll.nonce;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
-import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
 import io.quorate.ledger.ballots.Ballot;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.ballots.SealedBallot;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,16 +1,18 @@
 package io.quorate.ledger;
 
-import java.util.SortedMap;
-import io.quorate.chain.Chain;
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation.GrantStake;
+import io.quorate.chain.staking.StakingOperation.Join;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -20,10 +22,6 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.StakingOperation.GrantStake;
-import io.quorate.chain.staking.StakingOperation.Join;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
-import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
@@ -35,6 +33,7 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -59,6 +58,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -89,7 +89,19 @@ final class StakingChain {
     private Hash history = Hash.ZERO;
 
     private StakingChain(Staking staking, List<Genesis.Member> members) {
-        genesis = new Genesis(CHAIN, "staking", true, time, SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofMinutes(1), new BlockLimits(1 << 20, MAX_BLOCK_TRANSACTIONS), members).withStaking(staking).withModules(Ledger.SPECS);
+        genesis = new Genesis(
+                        CHAIN,
+                        "staking",
+                        true,
+                        time,
+                        SCHEME.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        Duration.ofMinutes(1),
+                        new BlockLimits(1 << 20, MAX_BLOCK_TRANSACTIONS),
+                        members)
+                .withStaking(staking)
+                .withModules(Ledger.SPECS);
         ledger = Ledger.chain(genesis, SCHEME, SCHEME);
         Execution execution = ledger.genesis(genesis);
         store(execution);

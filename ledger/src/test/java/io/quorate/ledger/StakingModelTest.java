@@ -1,14 +1,14 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.module.Operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signer;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.Leave;
-import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Unjail;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.StakingModel.Member;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Transaction;

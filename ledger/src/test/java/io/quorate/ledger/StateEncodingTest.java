@@ -1,21 +1,22 @@
 package io.quorate.ledger;
 
-import io.quorate.protocol.types.Bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.state.Space;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Electorate;
-import java.util.HexFormat;
-import io.quorate.ledger.values.KvOperation;
-import java.util.List;
-import java.util.Optional;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.quorum.QuorumOperation;
-import java.util.SortedMap;
-import io.quorate.chain.state.Space;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.port.StateKey;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.store.TableKeys;
+import io.quorate.protocol.types.Bytes;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The keys and values that state roots and receipts commit to. */
 class StateEncodingTest {
@@ -26,13 +27,16 @@ class StateEncodingTest {
         poll.commit("a=soup b=stew c=soup");
         poll.then(100).reveal("a=soup b=stew");
         Electorate groups = new Electorate.Grouped(List.of(List.of("a"), List.of("b")), 1, 1);
-        poll.chain.succeed(LedgerTestChain.BEN,
+        poll.chain.succeed(
+                LedgerTestChain.BEN,
                 new QuorumOperation.OpenDecision("grouped", Poll.rules(groups, QuorumKind.GROUPS)),
                 new QuorumOperation.CastVote("a", "grouped", "yes", Optional.empty()),
                 new KvOperation.PutValue("key", Bytes.ofText("value"), Optional.empty()));
 
         Golden.check("module-state.txt", lines(poll.chain.entries()));
-        assertThat(Decision.fromBytes(poll.chain.entries().get(LedgerQueries.decisionKey("grouped"))).result(poll.chain.time())).contains("yes");
+        assertThat(Decision.fromBytes(poll.chain.entries().get(LedgerQueries.decisionKey("grouped")))
+                        .result(poll.chain.time()))
+                .contains("yes");
     }
 
     @Test
@@ -50,7 +54,9 @@ class StateEncodingTest {
     private static List<String> lines(SortedMap<StateKey, byte[]> state) {
         return state.entrySet().stream()
                 .filter(entry -> Space.isProven(entry.getKey()))
-                .map(entry -> TableKeys.path(entry.getKey()).orElse(entry.getKey().toString()) + " " + HexFormat.of().formatHex(entry.getValue()))
+                .map(entry ->
+                        TableKeys.path(entry.getKey()).orElse(entry.getKey().toString()) + " "
+                                + HexFormat.of().formatHex(entry.getValue()))
                 .toList();
     }
 }

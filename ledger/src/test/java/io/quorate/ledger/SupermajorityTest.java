@@ -1,17 +1,17 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.port.Application.Event;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,9 @@ class SupermajorityTest {
                 new QuorumOperation.OpenDecision("t", rules(new Electorate.Open(total), QuorumKind.SUPERMAJORITY)));
         for (int i = 1; i <= needed; i++) {
             QuorumResult.Voted voted = (QuorumResult.Voted) chain.succeed(
-                    BEN, new QuorumOperation.RegisterInstance("i" + i), new CastVote("i" + i, "t", "v", Optional.empty()));
+                    BEN,
+                    new QuorumOperation.RegisterInstance("i" + i),
+                    new CastVote("i" + i, "t", "v", Optional.empty()));
             assertThat(voted.quorum()).isEqualTo(needed);
             assertThat(voted.quorumReached()).isEqualTo(i == needed);
         }

@@ -1,19 +1,15 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -22,6 +18,10 @@ import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
@@ -55,7 +55,8 @@ class WeightingTest {
     }
 
     private static Status vote(LedgerTestChain chain, PublicKey sender, String instance, String value) {
-        return ((QuorumResult.Voted) chain.succeed(sender, new CastVote(instance, "t", value, Optional.empty()))).status();
+        return ((QuorumResult.Voted) chain.succeed(sender, new CastVote(instance, "t", value, Optional.empty())))
+                .status();
     }
 
     private static DecisionView view(LedgerTestChain chain) {
@@ -239,9 +240,10 @@ class WeightingTest {
     }
 
     private static List<Long> weights(StakingChain chain, String topic) {
-        return new LedgerQueries(chain.queries().state()).decision(topic, chain.time()).orElseThrow().electors().stream()
-                .map(Elector::weight)
-                .toList();
+        return new LedgerQueries(chain.queries().state())
+                .decision(topic, chain.time()).orElseThrow().electors().stream()
+                        .map(Elector::weight)
+                        .toList();
     }
 
     // ---- extreme weights

@@ -1,19 +1,19 @@
 package io.quorate.ledger;
 
-import io.quorate.chain.Chain;
-import io.quorate.chain.ChainFailures;
-import io.quorate.ledger.quorum.QuorumEvents;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.module.Failure;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.Chain;
+import io.quorate.chain.ChainFailures;
+import io.quorate.chain.module.Failure;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.work.Price;
+import io.quorate.ledger.quorum.QuorumEvents;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
-import io.quorate.chain.staking.StakingOperation.RotateKey;
-import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.types.Transaction;
@@ -62,7 +62,8 @@ class WorkLimitTest {
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         Operation[] deciding = new Operation[Transaction.MAX_OPERATIONS];
         for (int i = 0; i < deciding.length; i++) {
-            chain.succeed(ANNA, new CastVote("a", "t" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES), Optional.empty()));
+            chain.succeed(
+                    ANNA, new CastVote("a", "t" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES), Optional.empty()));
             deciding[i] = new CastVote("b", "t" + i, "y", Optional.empty());
         }
         List<Transaction> five = Stream.generate(() -> chain.transaction(ANNA, deciding))

@@ -1,27 +1,27 @@
 package io.quorate.ledger;
 
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.module.Operation;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
 import io.quorate.chain.state.Space;
+import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.Weighting;
 import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
 import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
-import io.quorate.ledger.ballots.BallotRule;
-import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.Weighting;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Arrays;

@@ -1,26 +1,20 @@
 package io.quorate.api.genesis;
 
-import java.util.HexFormat;
-import io.quorate.api.json.Json;
-import io.quorate.ledger.Ledger;
-import io.quorate.chain.ModuleSchemas;
-import io.quorate.api.module.ProtoJson;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ProtoJson;
 import io.quorate.api.text.Durations;
+import io.quorate.chain.ModuleSchemas;
 import io.quorate.crypto.file.SmallFile;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
+import java.util.HexFormat;
 
 /** Reads and writes genesis files, which specify a chain: see encodings.md, Genesis. */
 public final class GenesisFormat {
@@ -60,7 +54,11 @@ public final class GenesisFormat {
      * default spelled out, durations in milliseconds, and settings as their canonical Protobuf in hex.
      */
     public static byte[] canonical(Genesis genesis) {
-        GenesisJson content = GenesisJson.of(genesis, duration -> duration.toMillis() + "ms", spec -> TextNode.valueOf(HexFormat.of().formatHex(spec.settings().toByteArray())));
+        GenesisJson content = GenesisJson.of(
+                genesis,
+                duration -> duration.toMillis() + "ms",
+                spec -> TextNode.valueOf(
+                        HexFormat.of().formatHex(spec.settings().toByteArray())));
         return Json.of(content).toString().getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -72,7 +70,10 @@ public final class GenesisFormat {
     /** The content of a genesis file, with every default spelled out. */
     public static ObjectNode tree(Genesis genesis) {
         ModuleSchemas schemas = schemas(genesis);
-        return Json.of(GenesisJson.of(genesis, Durations::format, spec -> ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()))));
+        return Json.of(GenesisJson.of(
+                genesis,
+                Durations::format,
+                spec -> ProtoJson.of(schemas.find(spec.name()).orElseThrow().decodeSettings(spec.settings()))));
     }
 
     /** The schemas of the modules that a genesis names. They need no jar. */

@@ -1,78 +1,115 @@
 package io.quorate.api.genesis;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.chain.Chain;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.api.json.Doc;
-import java.time.Duration;
-import java.util.function.Function;
 import io.quorate.protocol.types.Genesis;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.Height;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.codec.Limits;
-import java.util.List;
 import io.quorate.protocol.types.ModuleSpec;
-import java.util.Optional;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.api.json.Values;
 import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
 /** The content of a genesis file. Keys stay text here, so that {@link GenesisReader} can say what is wrong with one. */
 record GenesisJson(
-@Doc("the format of the file") @Values(oneOf = GenesisJson.FORMAT) String format,
-@Doc("1 to 64 of A-Z a-z 0-9 . _ -") String name,
-@Doc("whether public development keys and unencrypted keystores are allowed") boolean development,
-@Doc("block time of genesis, as 2025-01-01T00:00:00Z") String time,
-@Doc("signature scheme of consensus votes") String scheme,
-@Doc("assumed bound on message delay, 10ms to 10s") String delta,
-@Doc("how long a leader without transactions waits, 10ms to 1m") String blockInterval,
-@Doc("1s to 168h") String epochDuration,
-@Doc("at least the longest transaction with evidence") @Values(min = 1, max = Limits.MAX_BODY_BYTES) int maxBlockBytes,
-@Doc("in one block") @Values(min = 1, max = 65_535) int maxBlockTransactions,
-@Doc("in one block; default 10,000") @Values(min = Transaction.MAX_OPERATIONS, max = 1_000_000) Optional<Integer> maxBlockOperations,
-@Doc("in set order") @Values(min = 1, max = ValidatorSet.LIMIT) List<Member> validators,
-@Doc("penalties, leader weights and allotments") Optional<Stake> staking,
-@Doc("in the order of their upkeep; default: quorum and kv") @Values(min = 0, max = Chain.MAX_MODULES) Optional<List<ModuleEntry>> modules,
-@Doc("for a chain that begins with the state of another") Optional<Restart> restart) {
-static final String FORMAT = "quorate-genesis-1";
+        @Doc("the format of the file") @Values(oneOf = GenesisJson.FORMAT)
+        String format,
 
-record Member(
-@Doc("unique") String name,
-@Doc("in hex, of the scheme") String consensusKey,
-@Doc("in hex, an Ed25519 key or an address") String accountKey,
-@Doc("at most 2^61 in all, with the allotments") @Values(min = 1, max = VotingPower.LIMIT) VotingPower stake) {}
+        @Doc("1 to 64 of A-Z a-z 0-9 . _ -") String name,
 
-record Stake(
-@Doc("in basis points; default 500") @Values(min = 0, max = Staking.WHOLE) Optional<Integer> equivocationPenalty,
-@Doc("in basis points; default 100") @Values(min = 0, max = Staking.WHOLE) Optional<Integer> invalidProposalPenalty,
-@Doc("whether it affects how often a validator leads; default true") Optional<Boolean> reputation,
-@Doc("likewise") Optional<Boolean> age,
-@Doc("stake of accounts that may join") @Values(min = 0, max = Staking.MAX_ALLOTMENTS) Optional<List<Allotment>> allotments) {}
+        @Doc("whether public development keys and unencrypted keystores are allowed")
+        boolean development,
 
-record Allotment(
-@Doc("in hex; not a validator's") String accountKey,
-@Doc("its stake") @Values(min = 1, max = VotingPower.LIMIT) VotingPower stake) {}
+        @Doc("block time of genesis, as 2025-01-01T00:00:00Z")
+        String time,
 
-record ModuleEntry(
-@Doc("unique") String name,
-@Doc("of its rules") @Values(min = 1) int version,
-@Doc("its settings message; omitted fields have their defaults") Optional<JsonNode> settings,
-@Doc("of a third party's module") Optional<Jar> jar) {}
+        @Doc("signature scheme of consensus votes") String scheme,
+        @Doc("assumed bound on message delay, 10ms to 10s") String delta,
 
-record Jar(
-@Doc("of the file") Hash sha256,
-@Doc("an encoded quorate.chain.Schema") Bytes schema) {}
+        @Doc("how long a leader without transactions waits, 10ms to 1m")
+        String blockInterval,
 
-record Restart(
-@Doc("the old chain") ChainId chain,
-@Doc("of its last block") @Values(min = 1) Height height,
-@Doc("that block") BlockId block,
-@Doc("of the new chain's first state") Hash stateRoot) {}
+        @Doc("1s to 168h") String epochDuration,
 
+        @Doc("at least the longest transaction with evidence") @Values(min = 1, max = Limits.MAX_BODY_BYTES)
+        int maxBlockBytes,
+
+        @Doc("in one block") @Values(min = 1, max = 65_535) int maxBlockTransactions,
+
+        @Doc("in one block; default 10,000") @Values(min = Transaction.MAX_OPERATIONS, max = 1_000_000)
+        Optional<Integer> maxBlockOperations,
+
+        @Doc("in set order") @Values(min = 1, max = ValidatorSet.LIMIT)
+        List<Member> validators,
+
+        @Doc("penalties, leader weights and allotments") Optional<Stake> staking,
+
+        @Doc("in the order of their upkeep; default: quorum and kv") @Values(min = 0, max = Chain.MAX_MODULES)
+        Optional<List<ModuleEntry>> modules,
+
+        @Doc("for a chain that begins with the state of another")
+        Optional<Restart> restart) {
+    static final String FORMAT = "quorate-genesis-1";
+
+    record Member(
+            @Doc("unique") String name,
+            @Doc("in hex, of the scheme") String consensusKey,
+            @Doc("in hex, an Ed25519 key or an address") String accountKey,
+
+            @Doc("at most 2^61 in all, with the allotments") @Values(min = 1, max = VotingPower.LIMIT)
+            VotingPower stake) {}
+
+    record Stake(
+            @Doc("in basis points; default 500") @Values(min = 0, max = Staking.WHOLE)
+            Optional<Integer> equivocationPenalty,
+
+            @Doc("in basis points; default 100") @Values(min = 0, max = Staking.WHOLE)
+            Optional<Integer> invalidProposalPenalty,
+
+            @Doc("whether it affects how often a validator leads; default true")
+            Optional<Boolean> reputation,
+
+            @Doc("likewise") Optional<Boolean> age,
+
+            @Doc("stake of accounts that may join") @Values(min = 0, max = Staking.MAX_ALLOTMENTS)
+            Optional<List<Allotment>> allotments) {}
+
+    record Allotment(
+            @Doc("in hex; not a validator's") String accountKey,
+
+            @Doc("its stake") @Values(min = 1, max = VotingPower.LIMIT)
+            VotingPower stake) {}
+
+    record ModuleEntry(
+            @Doc("unique") String name,
+            @Doc("of its rules") @Values(min = 1) int version,
+
+            @Doc("its settings message; omitted fields have their defaults")
+            Optional<JsonNode> settings,
+
+            @Doc("of a third party's module") Optional<Jar> jar) {}
+
+    record Jar(
+            @Doc("of the file") Hash sha256,
+            @Doc("an encoded quorate.chain.Schema") Bytes schema) {}
+
+    record Restart(
+            @Doc("the old chain") ChainId chain,
+            @Doc("of its last block") @Values(min = 1) Height height,
+            @Doc("that block") BlockId block,
+            @Doc("of the new chain's first state") Hash stateRoot) {}
 
     /**
      * The content with every default spelled out.
@@ -80,15 +117,48 @@ record Restart(
      * @param duration writes a duration
      * @param settings writes the settings of a module
      */
-    static GenesisJson of(Genesis genesis, Function<Duration, String> duration, Function<ModuleSpec, JsonNode> settings) {
+    static GenesisJson of(
+            Genesis genesis, Function<Duration, String> duration, Function<ModuleSpec, JsonNode> settings) {
         Staking staking = genesis.staking();
-        List<Member> members = genesis.members().stream().map(member -> new Member(member.name(), member.consensusKey().toHex(), member.accountKey().toHex(), member.stake())).toList();
-        List<Allotment> allotments = staking.allotments().stream().map(allotment -> new Allotment(allotment.account().toHex(), allotment.stake())).toList();
-        List<ModuleEntry> modules = genesis.modules().stream().map(spec -> new ModuleEntry(spec.name(), spec.version(), Optional.of(settings.apply(spec)), spec.jar().map(jar -> new Jar(jar.hash(), Bytes.of(jar.schema().toByteArray()))))).toList();
-        return new GenesisJson(FORMAT, genesis.name(), genesis.development(), Instant.ofEpochMilli(genesis.time().millis()).toString(), genesis.scheme(),
-                duration.apply(genesis.delta()), duration.apply(genesis.blockInterval()), duration.apply(genesis.epochDuration()),
-                genesis.limits().bytes(), genesis.limits().transactions(), Optional.of(genesis.limits().operations()), members,
-                Optional.of(new Stake(Optional.of(staking.equivocationPenalty()), Optional.of(staking.invalidProposalPenalty()), Optional.of(staking.reputation()), Optional.of(staking.age()), Optional.of(allotments))),
-                Optional.of(modules), genesis.restart().map(old -> new Restart(old.chain(), old.height(), old.block(), old.stateRoot())));
+        List<Member> members = genesis.members().stream()
+                .map(member -> new Member(
+                        member.name(),
+                        member.consensusKey().toHex(),
+                        member.accountKey().toHex(),
+                        member.stake()))
+                .toList();
+        List<Allotment> allotments = staking.allotments().stream()
+                .map(allotment -> new Allotment(allotment.account().toHex(), allotment.stake()))
+                .toList();
+        List<ModuleEntry> modules = genesis.modules().stream()
+                .map(spec -> new ModuleEntry(
+                        spec.name(),
+                        spec.version(),
+                        Optional.of(settings.apply(spec)),
+                        spec.jar()
+                                .map(jar -> new Jar(
+                                        jar.hash(), Bytes.of(jar.schema().toByteArray())))))
+                .toList();
+        return new GenesisJson(
+                FORMAT,
+                genesis.name(),
+                genesis.development(),
+                Instant.ofEpochMilli(genesis.time().millis()).toString(),
+                genesis.scheme(),
+                duration.apply(genesis.delta()),
+                duration.apply(genesis.blockInterval()),
+                duration.apply(genesis.epochDuration()),
+                genesis.limits().bytes(),
+                genesis.limits().transactions(),
+                Optional.of(genesis.limits().operations()),
+                members,
+                Optional.of(new Stake(
+                        Optional.of(staking.equivocationPenalty()),
+                        Optional.of(staking.invalidProposalPenalty()),
+                        Optional.of(staking.reputation()),
+                        Optional.of(staking.age()),
+                        Optional.of(allotments))),
+                Optional.of(modules),
+                genesis.restart().map(old -> new Restart(old.chain(), old.height(), old.block(), old.stateRoot())));
     }
 }

@@ -1,46 +1,47 @@
 package io.quorate.api.genesis;
 
-import java.util.ArrayList;
-import io.quorate.protocol.types.BlockLimits;
-import io.quorate.protocol.types.BlockTime;
-import com.google.protobuf.ByteString;
-import io.quorate.protocol.types.ChainId;
-import java.util.stream.Collectors;
-import java.time.format.DateTimeParseException;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import java.time.Duration;
-import io.quorate.api.text.Durations;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.crypto.hash.Hash;
-import java.util.HashSet;
-import java.util.HexFormat;
-import io.quorate.chain.module.Identifiers;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.ledger.Ledger;
-import io.quorate.protocol.codec.Limits;
-import java.util.List;
-import io.quorate.api.module.LoadedChain;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.chain.module.ModuleSchema;
-import io.quorate.protocol.types.ModuleSpec;
-import io.quorate.api.text.Nearest;
-import java.util.Optional;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.LoadedChain;
 import io.quorate.api.module.ProtoJson;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.api.text.Durations;
+import io.quorate.api.text.Nearest;
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.SchemaCodec;
-import java.util.Set;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Staking;
-import java.util.function.Supplier;
 import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** Checks the values of one genesis file, and collects all problems. A bad value is replaced by a placeholder. */
 final class GenesisReader {
     private static final int MAX_PROBLEMS = 20;
@@ -60,8 +61,10 @@ final class GenesisReader {
     static Genesis read(byte[] bytes, String source) {
         try {
             JsonNode tree = Json.read(bytes);
-            if (tree.isObject() && !GenesisJson.FORMAT.equals(tree.path("format").textValue())) {
-                throw new IllegalArgumentException("its format is not \"" + GenesisJson.FORMAT + "\": make a new one with quorate genesis new");
+            if (tree.isObject()
+                    && !GenesisJson.FORMAT.equals(tree.path("format").textValue())) {
+                throw new IllegalArgumentException(
+                        "its format is not \"" + GenesisJson.FORMAT + "\": make a new one with quorate genesis new");
             }
             return new GenesisReader(Json.parse(tree, GenesisJson.class)).genesis();
         } catch (IllegalArgumentException e) {
@@ -70,7 +73,12 @@ final class GenesisReader {
     }
 
     private Genesis genesis() {
-        scheme = value("scheme", scheme, () -> SignatureSchemes.byId(json.scheme()).orElseThrow(() -> new IllegalArgumentException("there is no scheme " + quoted(json.scheme()) + "; " + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
+        scheme = value(
+                "scheme",
+                scheme,
+                () -> SignatureSchemes.byId(json.scheme())
+                        .orElseThrow(() -> new IllegalArgumentException("there is no scheme " + quoted(json.scheme())
+                                + "; " + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
         if (json.maxBlockBytes() < Limits.accusation(scheme)) {
             problems.add("maxBlockBytes: must be at least " + Limits.accusation(scheme) + ", for the longest evidence");
         }
@@ -83,21 +91,34 @@ final class GenesisReader {
                 duration("delta", json.delta(), Duration.ofMillis(10), Duration.ofSeconds(10)),
                 duration("blockInterval", json.blockInterval(), Duration.ofMillis(10), Duration.ofMinutes(1)),
                 duration("epochDuration", json.epochDuration(), Duration.ofSeconds(1), Duration.ofDays(7)),
-                new BlockLimits(json.maxBlockBytes(), json.maxBlockTransactions(), json.maxBlockOperations().orElse(BlockLimits.DEFAULT_OPERATIONS)),
+                new BlockLimits(
+                        json.maxBlockBytes(),
+                        json.maxBlockTransactions(),
+                        json.maxBlockOperations().orElse(BlockLimits.DEFAULT_OPERATIONS)),
                 each("validators", json.validators(), this::member),
                 json.staking().map(this::staking).orElse(Staking.DEFAULT),
                 json.restart().map(old -> new Genesis.Restart(old.chain(), old.height(), old.block(), old.stateRoot())),
-                json.modules().map(entries -> each("modules", entries, (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry)))).orElse(Ledger.SPECS));
+                json.modules()
+                        .map(entries -> each(
+                                "modules",
+                                entries,
+                                (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
+                        .orElse(Ledger.SPECS));
         if (totalStake > VotingPower.LIMIT) {
             problems.add("the total stake exceeds 2^61");
         }
         int hidden = problems.size() - MAX_PROBLEMS;
-        require(problems.isEmpty(), problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("; ")) + (hidden > 0 ? "; and " + hidden + " more" : ""));
+        require(
+                problems.isEmpty(),
+                problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("; "))
+                        + (hidden > 0 ? "; and " + hidden + " more" : ""));
         // All messages must fit into a frame. Otherwise a peer would be the first to notice.
         var unused = Limits.of(genesis, scheme);
         if (!genesis.modules().containsAll(Ledger.SPECS)) {
             // The built-in modules check their settings.
-            LoadedChain.of(genesis.withModules(genesis.modules().stream().filter(spec -> spec.jar().isEmpty()).toList()));
+            LoadedChain.of(genesis.withModules(genesis.modules().stream()
+                    .filter(spec -> spec.jar().isEmpty())
+                    .toList()));
         }
         return genesis;
     }
@@ -106,14 +127,17 @@ final class GenesisReader {
         try {
             return new BlockTime(Instant.parse(json.time()).toEpochMilli());
         } catch (DateTimeParseException | ArithmeticException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(quoted(json.time()) + " is not a time since 1970: write it like 2025-01-01T00:00:00Z", e);
+            throw new IllegalArgumentException(
+                    quoted(json.time()) + " is not a time since 1970: write it like 2025-01-01T00:00:00Z", e);
         }
     }
 
     private Duration duration(String path, String text, Duration min, Duration max) {
         try {
             Duration duration = Durations.parse(text);
-            require(duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0, "is not within " + Durations.format(min) + " to " + Durations.format(max));
+            require(
+                    duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0,
+                    "is not within " + Durations.format(min) + " to " + Durations.format(max));
             return duration;
         } catch (IllegalArgumentException e) {
             problems.add(path + ": " + quoted(text) + " " + e.getMessage());
@@ -140,21 +164,35 @@ final class GenesisReader {
                 given.invalidProposalPenalty().orElse(defaults.invalidProposalPenalty()),
                 given.reputation().orElse(defaults.reputation()),
                 given.age().orElse(defaults.age()),
-                each("staking.allotments", given.allotments().orElse(List.of()), (path, one) -> new Staking.Allotment(account(path, one.accountKey(), one.stake()), one.stake())));
+                each(
+                        "staking.allotments",
+                        given.allotments().orElse(List.of()),
+                        (path, one) ->
+                                new Staking.Allotment(account(path, one.accountKey(), one.stake()), one.stake())));
     }
 
     private ModuleSpec module(String path, GenesisJson.ModuleEntry entry) {
         String name = unique("module", entry.name());
-        Optional<ModuleSpec.Jar> jar = entry.jar().map(named -> new ModuleSpec.Jar(named.sha256(), ByteString.copyFrom(named.schema().toBytes())));
+        Optional<ModuleSpec.Jar> jar = entry.jar()
+                .map(named -> new ModuleSpec.Jar(
+                        named.sha256(), ByteString.copyFrom(named.schema().toBytes())));
         Optional<ModuleSchema<?, ?, ?, ?>> builtIn = Ledger.SCHEMAS.find(name);
         require(jar.isEmpty() || builtIn.isEmpty(), quoted(name) + " is the name of a built-in module: choose another");
         ModuleSchema<?, ?, ?, ?> schema = builtIn.or(() -> jar.map(named -> SchemaCodec.decode(named.schema())))
-                .orElseThrow(() -> new IllegalArgumentException(quoted(name) + " is not built in, and has no jar: add it with quorate genesis new --module"));
-        require(schema.name().equals(name) && schema.version() == entry.version(), "its schema is of module " + schema.name() + " version " + schema.version());
-        Message settings = schema.decodeSettings(entry.settings().map(given -> Encoding.embed(ProtoJson.parse(schema.settings(), given))).orElse(ByteString.EMPTY));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        quoted(name) + " is not built in, and has no jar: add it with quorate genesis new --module"));
+        require(
+                schema.name().equals(name) && schema.version() == entry.version(),
+                "its schema is of module " + schema.name() + " version " + schema.version());
+        Message settings = schema.decodeSettings(entry.settings()
+                .map(given -> Encoding.embed(ProtoJson.parse(schema.settings(), given)))
+                .orElse(ByteString.EMPTY));
         if (settings instanceof QuorumProto.Settings quorum) {
             // A module cannot know the chain's scheme, or which keys are public.
-            each(path + ".settings.weights", quorum.getWeightsList(), (at, weight) -> value(at + ".account", NO_KEY, () -> address(weight.getAccount())));
+            each(
+                    path + ".settings.weights",
+                    quorum.getWeightsList(),
+                    (at, weight) -> value(at + ".account", NO_KEY, () -> address(weight.getAccount())));
         }
         return new ModuleSpec(name, entry.version(), Encoding.embed(settings), jar);
     }
@@ -166,18 +204,27 @@ final class GenesisReader {
 
     /** Reads an Ed25519 key, or the address of a key of the chain's scheme. */
     private PublicKey address(String hex) {
-        require(hex.length() <= 2 * PublicKey.ADDRESS_BYTES, "has " + hex.length() + " characters: give the accountPublicKey of quorate key inspect");
+        require(
+                hex.length() <= 2 * PublicKey.ADDRESS_BYTES,
+                "has " + hex.length() + " characters: give the accountPublicKey of quorate key inspect");
         if (hex.length() < 2 * PublicKey.ADDRESS_BYTES) {
             return key(hex, SignatureSchemes.ed25519());
         }
         PublicKey address = fromHex(hex);
-        require(address.isHashedAddressIn(scheme), "is the address of no key of " + scheme.id() + ": generate a key of this scheme");
+        require(
+                address.isHashedAddressIn(scheme),
+                "is the address of no key of " + scheme.id() + ": generate a key of this scheme");
         return requirePrivate(address, scheme);
     }
 
     private PublicKey key(String hex, SignatureScheme of) {
-        List<String> digits = of.members().stream().map(one -> Integer.toString(2 * one.publicKeyLength())).toList();
-        require(digits.contains(Integer.toString(hex.length())), "has " + hex.length() + " characters; a key of " + of.id() + " has " + String.join(" or ", digits) + " hexadecimal digits");
+        List<String> digits = of.members().stream()
+                .map(one -> Integer.toString(2 * one.publicKeyLength()))
+                .toList();
+        require(
+                digits.contains(Integer.toString(hex.length())),
+                "has " + hex.length() + " characters; a key of " + of.id() + " has " + String.join(" or ", digits)
+                        + " hexadecimal digits");
         PublicKey key = fromHex(hex);
         require(of.isCanonicalKey(key), "is no valid key of " + of.id() + " (not canonical, or not of full order)");
         return requirePrivate(key, of);
@@ -189,7 +236,9 @@ final class GenesisReader {
     }
 
     private PublicKey requirePrivate(PublicKey key, SignatureScheme of) {
-        require(json.development() || !DevelopmentKeys.isDevelopmentKey(of, key), "is a public development key, and the chain is not marked \"development\": generate a key");
+        require(
+                json.development() || !DevelopmentKeys.isDevelopmentKey(of, key),
+                "is a public development key, and the chain is not marked \"development\": generate a key");
         return key;
     }
 
@@ -208,7 +257,9 @@ final class GenesisReader {
     }
 
     private static <A, B> List<B> each(String path, List<A> items, BiFunction<String, A, B> reader) {
-        return IntStream.range(0, items.size()).mapToObj(i -> reader.apply(path + "[" + i + "]", items.get(i))).toList();
+        return IntStream.range(0, items.size())
+                .mapToObj(i -> reader.apply(path + "[" + i + "]", items.get(i)))
+                .toList();
     }
 
     private static void require(boolean holds, String problem) {

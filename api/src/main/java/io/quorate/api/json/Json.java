@@ -1,27 +1,35 @@
 package io.quorate.api.json;
 
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.List;
-import java.util.Map;
-import io.quorate.api.text.Nearest;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.text.QuotedName;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.Nearest;
+import io.quorate.api.text.QuotedName;
 import io.quorate.api.text.Syntax;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** Converts between JSON and records whose components have the annotation {@link Doc}. Thread-safe. */
 public final class Json {
     private static final int MAX_PROBLEMS = 20;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /** A mapper takes a tenth of a second to start, and a command that only builds a tree needs none. */
     private static final class Lazy {
-        static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder().maxNestingDepth(100).maxNumberLength(64).build()))
+        static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
+                        .maxNestingDepth(100)
+                        .maxNumberLength(64)
+                        .build()))
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .build();
     }
@@ -38,6 +46,16 @@ public final class Json {
 
     public static ObjectNode of(Record record) {
         return (ObjectNode) JsonForm.of(record.getClass()).writer().apply(record);
+    }
+
+    /** One line of JSON, in which all that could control a terminal is escaped. */
+    public static String printable(JsonNode json) {
+        return UNPRINTABLE
+                .matcher(json.toString())
+                .replaceAll(found -> found.group()
+                        .chars()
+                        .mapToObj(unit -> String.format(Locale.ROOT, "\\\\u%04x", unit))
+                        .collect(Collectors.joining()));
     }
 
     /**
@@ -85,9 +103,14 @@ public final class Json {
         }
         if (schema instanceof JsonSchema.Structure structure && value.isObject()) {
             String prefix = path.isEmpty() ? "" : path + ".";
-            List<String> names = structure.members().stream().map(Parameter::name).toList();
-            value.propertyStream().map(Map.Entry::getKey).filter(key -> strict && !names.contains(key)).limit(MAX_PROBLEMS)
-                    .forEach(key -> problems.add(prefix + QuotedName.shown(key) + ": unknown key; " + Nearest.hint(key, names)));
+            List<String> names =
+                    structure.members().stream().map(Parameter::name).toList();
+            value.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(key -> strict && !names.contains(key))
+                    .limit(MAX_PROBLEMS)
+                    .forEach(key -> problems.add(
+                            prefix + QuotedName.shown(key) + ": unknown key; " + Nearest.hint(key, names)));
             for (Parameter member : structure.members()) {
                 if (value.has(member.name())) {
                     check(prefix + member.name(), value.get(member.name()), member.jsonSchema(), strict, problems);
@@ -95,7 +118,10 @@ public final class Json {
                     problems.add(prefix + member.name() + ": is missing");
                 }
             }
-        } else if (schema instanceof JsonSchema.Items list && value.isArray() && value.size() >= list.min() && value.size() <= list.max()) {
+        } else if (schema instanceof JsonSchema.Items list
+                && value.isArray()
+                && value.size() >= list.min()
+                && value.size() <= list.max()) {
             for (int i = 0; i < value.size(); i++) {
                 check(path + "[" + i + "]", value.get(i), list.item(), strict, problems);
             }

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VoteKind;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -51,7 +51,9 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
             Map.entry(byte[].class, values -> bytes(values, value -> (byte[]) value, value -> value)),
             Map.entry(Bytes.class, values -> bytes(values, value -> ((Bytes) value).toBytes(), Bytes::of)),
             Map.entry(VoteKind.class, values -> constants(VoteKind.values(), kind -> ((VoteKind) kind).verb())),
-            Map.entry(JsonNode.class, values -> new JsonForm(new JsonSchema.Anything(), JsonNode.class::cast, json -> json)),
+            Map.entry(
+                    JsonNode.class,
+                    values -> new JsonForm(new JsonSchema.Anything(), JsonNode.class::cast, json -> json)),
             Map.entry(ObjectNode.class, values -> new JsonForm(JsonSchema.OBJECT, JsonNode.class::cast, json -> json)),
             Map.entry(ArrayNode.class, values -> new JsonForm(JsonSchema.ARRAY, JsonNode.class::cast, json -> json)));
 
@@ -153,8 +155,12 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
     }
 
     private static JsonForm constants(Object[] constants, Function<Object, String> name) {
-        JsonSchema.Choice schema = new JsonSchema.Choice(Stream.of(constants).map(name).toList());
-        return new JsonForm(schema, value -> TextNode.valueOf(name.apply(value)), json -> constants[schema.words().indexOf(json.textValue())]);
+        JsonSchema.Choice schema =
+                new JsonSchema.Choice(Stream.of(constants).map(name).toList());
+        return new JsonForm(
+                schema,
+                value -> TextNode.valueOf(name.apply(value)),
+                json -> constants[schema.words().indexOf(json.textValue())]);
     }
 
     private static JsonForm text(JsonSchema schema, Function<String, Object> reader) {
@@ -211,8 +217,8 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
             return constructor.newInstance(components);
         } catch (ReflectiveOperationException e) {
             if (e.getCause() instanceof IllegalArgumentException invalid) {
- throw invalid;
-}
+                throw invalid;
+            }
             throw new IllegalStateException("cannot create " + constructor.getDeclaringClass(), e);
         }
     }

@@ -1,9 +1,9 @@
 package io.quorate.api.json;
 
-import io.quorate.api.text.QuotedName;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.text.QuotedName;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;

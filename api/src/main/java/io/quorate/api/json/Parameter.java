@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param required whether it is always present
  * @param fallback text that describes the default value; empty if there is none
  */
-public record Parameter(String name, JsonSchema jsonSchema, boolean required, Optional<String> fallback, String description) {
+public record Parameter(
+        String name, JsonSchema jsonSchema, boolean required, Optional<String> fallback, String description) {
     /** The default value; empty if there is none, or it is described in words. */
     public Optional<JsonNode> defaultValue() {
         return jsonSchema instanceof JsonSchema.Whole

@@ -1,22 +1,23 @@
 package io.quorate.api.module;
 
 import io.quorate.chain.Chain;
-import java.util.ArrayList;
-import io.quorate.protocol.port.BlockStore;
-import io.quorate.chain.module.ChainModule;
-import java.util.stream.Collectors;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.protocol.replica.GenesisBlock;
-import io.quorate.crypto.hash.Hash;
-import java.util.HashMap;
-import io.quorate.ledger.Ledger;
-import java.util.List;
-import java.util.Map;
 import io.quorate.chain.ModuleErrors;
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.chain.SchemaCodec;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable. */
 public final class LoadedChain {
     private final Genesis genesis;
@@ -49,20 +50,28 @@ public final class LoadedChain {
         Map<ModuleJar, List<ChainModule<?, ?, ?, ?>>> loaded = new HashMap<>();
         for (ModuleSpec spec : genesis.modules()) {
             spec.jar().ifPresent(named -> {
-                ModuleJar jar = jars.stream().filter(each -> each.hash().equals(named.hash())).findFirst().orElseThrow(() -> missing(genesis, spec, named.hash(), jars));
+                ModuleJar jar = jars.stream()
+                        .filter(each -> each.hash().equals(named.hash()))
+                        .findFirst()
+                        .orElseThrow(() -> missing(genesis, spec, named.hash(), jars));
                 modules.add(loaded.computeIfAbsent(jar, ModuleJar::load).stream()
                         .filter(module -> SchemaCodec.describes(named.schema(), module.schema()))
                         .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("the schema of module " + spec.name() + " in genesis differs from that in " + jar.file() + ": do not use this genesis file")));
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "the schema of module " + spec.name() + " in genesis differs from that in " + jar.file()
+                                        + ": do not use this genesis file")));
             });
         }
         return new LoadedChain(genesis, modules);
     }
 
     private static IllegalArgumentException missing(Genesis genesis, ModuleSpec spec, Hash hash, List<ModuleJar> jars) {
-        return new IllegalArgumentException("chain " + genesis.name() + " needs module " + spec.name() + " version " + spec.version()
-                + ": pass the jar with SHA-256 " + hash + " with --module"
-                + jars.stream().map(jar -> "; " + jar.file() + " has " + jar.hash()).collect(Collectors.joining()));
+        return new IllegalArgumentException(
+                "chain " + genesis.name() + " needs module " + spec.name() + " version " + spec.version()
+                        + ": pass the jar with SHA-256 " + hash + " with --module"
+                        + jars.stream()
+                                .map(jar -> "; " + jar.file() + " has " + jar.hash())
+                                .collect(Collectors.joining()));
     }
 
     public Genesis genesis() {

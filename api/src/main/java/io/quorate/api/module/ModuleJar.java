@@ -1,20 +1,19 @@
 package io.quorate.api.module;
 
-import java.util.ArrayList;
+import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
-import io.quorate.crypto.hash.Hash;
-import java.io.IOException;
-import java.util.List;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.ModuleSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.quorate.chain.SchemaCodec;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.file.SmallFile;
-import java.io.ByteArrayInputStream;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
@@ -73,14 +72,19 @@ public final class ModuleJar {
             throw new IllegalArgumentException("cannot load " + file + ": " + explain(e), e);
         }
         if (modules.isEmpty()) {
-            throw new IllegalArgumentException(file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
+            throw new IllegalArgumentException(
+                    file + " has no module: name its class in META-INF/services/" + ChainModule.class.getName());
         }
         return modules;
     }
 
     /** The entry of genesis for one of its modules, with the default settings. */
     public ModuleSpec spec(ModuleSchema<?, ?, ?, ?> schema) {
-        return new ModuleSpec(schema.name(), schema.version(), Encoding.embed(schema.settings()), Optional.of(new ModuleSpec.Jar(hash, SchemaCodec.encode(schema))));
+        return new ModuleSpec(
+                schema.name(),
+                schema.version(),
+                Encoding.embed(schema.settings()),
+                Optional.of(new ModuleSpec.Jar(hash, SchemaCodec.encode(schema))));
     }
 
     static String explain(Throwable failure) {

@@ -1,22 +1,22 @@
 package io.quorate.api.module;
 
-import io.quorate.chain.proto.ChainProto;
-import java.util.stream.Collectors;
-import com.google.protobuf.Descriptors.Descriptor;
-import io.quorate.chain.module.Encoding;
-import java.util.HexFormat;
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.Message;
-import io.quorate.chain.ModuleSchemas;
-import java.util.Optional;
-import io.quorate.api.text.QuotedName;
-import io.quorate.chain.module.Result;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.quorate.api.json.Json;
+import io.quorate.api.text.QuotedName;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.ChainProto;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Protobuf's standard JSON mapping: names in lowerCamelCase, 64-bit numbers as strings, bytes in Base64. Thread-safe. */
 public final class ProtoJson {
@@ -35,14 +35,19 @@ public final class ProtoJson {
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage()).replaceAll("[^\\x20-\\x7e]", "?");
             throw new IllegalArgumentException(
-                    reason.substring(0, Math.min(reason.length(), 200)) + "; expected " + outline(prototype.getDescriptorForType(), 2), e);
+                    reason.substring(0, Math.min(reason.length(), 200)) + "; expected "
+                            + outline(prototype.getDescriptorForType(), 2),
+                    e);
         }
     }
 
     /** Writes a message with its default values. One that has no JSON form, such as an unknown {@code Any}, becomes hex. */
     public static JsonNode of(Message message) {
         try {
-            String text = JsonFormat.printer().alwaysPrintFieldsWithNoPresence().sortingMapKeys().print(message);
+            String text = JsonFormat.printer()
+                    .alwaysPrintFieldsWithNoPresence()
+                    .sortingMapKeys()
+                    .print(message);
             return Json.read(text.getBytes(StandardCharsets.UTF_8));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
@@ -63,7 +68,8 @@ public final class ProtoJson {
         Optional<JsonNode> json;
         try {
             ChainProto.OperationResult envelope = Result.envelope(result);
-            json = schemas.find(envelope.getModule()).flatMap(schema -> of(schema.result(), envelope.getResult().toByteArray()));
+            json = schemas.find(envelope.getModule())
+                    .flatMap(schema -> of(schema.result(), envelope.getResult().toByteArray()));
         } catch (IllegalArgumentException e) {
             json = Optional.empty();
         }
@@ -73,7 +79,10 @@ public final class ProtoJson {
     /** The names of a type's fields, such as <code>{put: {key, value}, delete: {key}}</code>. */
     private static String outline(Descriptor type, int depth) {
         return type.getFields().stream()
-                .map(field -> QuotedName.shown(field.getJsonName()) + (depth > 1 && field.getJavaType() == JavaType.MESSAGE && !field.isRepeated() ? ": " + outline(field.getMessageType(), depth - 1) : ""))
+                .map(field -> QuotedName.shown(field.getJsonName())
+                        + (depth > 1 && field.getJavaType() == JavaType.MESSAGE && !field.isRepeated()
+                                ? ": " + outline(field.getMessageType(), depth - 1)
+                                : ""))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 }

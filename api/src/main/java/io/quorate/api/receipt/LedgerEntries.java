@@ -1,6 +1,9 @@
 package io.quorate.api.receipt;
 
+import com.google.protobuf.Empty;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.LedgerQueries;
@@ -10,7 +13,7 @@ import io.quorate.protocol.types.BlockTime;
 import java.util.List;
 import java.util.Optional;
 
-/** Maps the kinds and names of entries in receipts to the ledger's state keys. */
+/** Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, or one of the constants. */
 public final class LedgerEntries implements EntryNames {
     /** A decision, by its topic. */
     public static final String DECISION = "decision";
@@ -32,7 +35,7 @@ public final class LedgerEntries implements EntryNames {
                 case KEY -> Optional.of(LedgerQueries.valueKey(name));
                 case INSTANCE -> Optional.of(LedgerQueries.instanceKey(name));
                 case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();
-                default -> Optional.empty();
+                default -> ofTable(kind.split("/", -1), name);
             };
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // too long for a key, or malformed Unicode
@@ -46,5 +49,12 @@ public final class LedgerEntries implements EntryNames {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** The key follows from the names alone, so a verifier needs neither a module's jar nor its schema. */
+    private static Optional<StateKey> ofTable(String[] kind, String name) {
+        return kind.length == 2
+                ? TableKeys.find(Table.of(kind[0], kind[1], Empty.getDefaultInstance()), name)
+                : Optional.empty();
     }
 }

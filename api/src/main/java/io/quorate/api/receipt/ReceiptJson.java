@@ -1,7 +1,5 @@
 package io.quorate.api.receipt;
 
-import io.quorate.api.json.Json;
-import io.quorate.api.json.UntrustedJson;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
@@ -12,6 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.json.UntrustedJson;
 import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.UncheckedIOException;

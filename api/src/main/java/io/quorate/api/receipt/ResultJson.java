@@ -1,27 +1,47 @@
 package io.quorate.api.receipt;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.api.json.Doc;
-import java.util.List;
-import java.util.Optional;
+import io.quorate.api.json.Values;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.api.json.Values;
+import java.util.List;
+import java.util.Optional;
+
 /** The result of a transaction as JSON, in receipts and in the answers of RPC. */
 public record ResultJson(
-@Doc("whether it succeeded") boolean ok,
-@Doc("if it succeeded: the encoded result of each operation, in order") @Values(min = 0, max = Transaction.MAX_OPERATIONS) Optional<List<Bytes>> results,
-@Doc("if it failed: index of the failed operation, from 0") @Values(min = 0, max = Transaction.MAX_OPERATIONS - 1) Optional<Integer> operation,
-@Doc("the module of that operation; empty if the chain has none of its name") Optional<String> module,
-@Doc("the failure code") Optional<String> code,
-@Doc("the variant of the code and its values, encoded") Optional<Bytes> details) {
+        @Doc("whether it succeeded") boolean ok,
+
+        @Doc("if it succeeded: the encoded result of each operation, in order")
+        @Values(min = 0, max = Transaction.MAX_OPERATIONS)
+        Optional<List<Bytes>> results,
+
+        @Doc("if it failed: index of the failed operation, from 0")
+        @Values(min = 0, max = Transaction.MAX_OPERATIONS - 1)
+        Optional<Integer> operation,
+
+        @Doc("the module of that operation; empty if the chain has none of its name")
+        Optional<String> module,
+
+        @Doc("the failure code") Optional<String> code,
+
+        @Doc("the variant of the code and its values, encoded")
+        Optional<Bytes> details) {
     public static ResultJson of(TransactionResult result) {
         if (result instanceof TransactionResult.Failed failed) {
-            return new ResultJson(false, Optional.empty(), Optional.of(failed.operation()), Optional.of(failed.module()), Optional.of(failed.code()), Optional.of(Bytes.of(failed.details())));
+            return new ResultJson(
+                    false,
+                    Optional.empty(),
+                    Optional.of(failed.operation()),
+                    Optional.of(failed.module()),
+                    Optional.of(failed.code()),
+                    Optional.of(Bytes.of(failed.details())));
         }
-        List<Bytes> results = ((TransactionResult.Ok) result).results().stream().map(Bytes::of).toList();
-        return new ResultJson(true, Optional.of(results), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        List<Bytes> results = ((TransactionResult.Ok) result)
+                .results().stream().map(Bytes::of).toList();
+        return new ResultJson(
+                true, Optional.of(results), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -30,8 +50,15 @@ public record ResultJson(
      * @throws IllegalArgumentException if a member is missing
      */
     public TransactionResult toResult(TransactionId id) {
-        return ok ? new TransactionResult.Ok(id, required(results).stream().map(Bytes::toBytes).toList())
-                : new TransactionResult.Failed(id, required(operation), required(module), required(code), required(details).toBytes());
+        return ok
+                ? new TransactionResult.Ok(
+                        id, required(results).stream().map(Bytes::toBytes).toList())
+                : new TransactionResult.Failed(
+                        id,
+                        required(operation),
+                        required(module),
+                        required(code),
+                        required(details).toBytes());
     }
 
     private static <T> T required(Optional<T> member) {

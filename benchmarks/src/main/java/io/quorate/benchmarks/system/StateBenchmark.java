@@ -1,17 +1,16 @@
 package io.quorate.benchmarks.system;
 
-import io.quorate.node.snapshot.Stores;
-import io.quorate.protocol.port.Application;
-import io.quorate.ledger.values.KvOperation;
 import com.sun.management.OperatingSystemMXBean;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.Chains;
+import io.quorate.node.snapshot.Stores;
+import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
@@ -21,6 +20,7 @@ import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
@@ -112,8 +112,7 @@ public final class StateBenchmark implements Runnable {
         Genesis genesis = Chains.load("local4");
         try (TemporaryDirectory directory = TemporaryDirectory.create();
                 BasePath base = BasePath.open(directory.path());
-                RocksBlockStore store =
-                        Stores.open(base, genesis, RocksLimits.DEFAULT)) {
+                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.DEFAULT)) {
             Chain chain = new Chain(genesis, store);
             for (long size : sizes) {
                 long measured = Math.min(size / 2, MAX_MEASURED);
@@ -177,7 +176,8 @@ public final class StateBenchmark implements Runnable {
         private Transaction transaction(BlockTime time, int operations) {
             List<byte[]> encoded = new ArrayList<>();
             for (int i = 0; i < operations; i++) {
-                encoded.add(new KvOperation.PutValue("key-" + keys++, Bytes.of(new byte[32]), Optional.empty()).encode());
+                encoded.add(
+                        new KvOperation.PutValue("key-" + keys++, Bytes.of(new byte[32]), Optional.empty()).encode());
             }
             return new Transaction.Draft(
                             genesis.chain(),

@@ -1,8 +1,9 @@
 package io.quorate.chain.module;
 
+import com.google.protobuf.Message;
 import io.quorate.protocol.types.BlockTime;
 import java.util.List;
-import com.google.protobuf.Message;
+
 /**
  * The rules of an application. The chain orders and authenticates calls, and provides persistence, crash recovery,
  * snapshots and receipts for the module's {@linkplain Table tables}.

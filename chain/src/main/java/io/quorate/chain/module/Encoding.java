@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
-import java.io.IOException;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import java.nio.charset.StandardCharsets;
-import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 
 /** Encodes and decodes the messages of modules in the same way on every node. Stateless. */
 public final class Encoding {
@@ -92,6 +92,7 @@ public final class Encoding {
     }
 
     private static IllegalArgumentException malformed(Message prototype, String how) {
-        return new IllegalArgumentException("the message " + prototype.getDescriptorForType().getFullName() + " " + how);
+        return new IllegalArgumentException(
+                "the message " + prototype.getDescriptorForType().getFullName() + " " + how);
     }
 }

@@ -2,11 +2,12 @@ package io.quorate.chain.module;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.proto.ChainProto;
-import java.util.List;
-import java.util.regex.Pattern;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
+import java.util.List;
+import java.util.regex.Pattern;
+
 /**
  * Why a transaction failed: the decoded form of a {@link TransactionResult.Failed}. Immutable.
  *
@@ -41,8 +42,8 @@ public record Failure(String code, int variant, List<Object> details) {
         if (detail instanceof PublicKey) {
             return detail;
         }
-        throw new IllegalArgumentException(
-                "a detail of a failure is an int, long, String or PublicKey, not a " + detail.getClass().getName());
+        throw new IllegalArgumentException("a detail of a failure is an int, long, String or PublicKey, not a "
+                + detail.getClass().getName());
     }
 
     /**
@@ -76,7 +77,8 @@ public record Failure(String code, int variant, List<Object> details) {
 
     /** Variant and details as a {@code quorate.chain.FailureDetails}. */
     public byte[] encodeDetails() {
-        ChainProto.FailureDetails.Builder out = ChainProto.FailureDetails.newBuilder().setVariant(variant);
+        ChainProto.FailureDetails.Builder out =
+                ChainProto.FailureDetails.newBuilder().setVariant(variant);
         for (Object detail : details) {
             if (detail instanceof Long number) {
                 out.addDetailsBuilder().setNumber(number);

@@ -3,6 +3,7 @@ package io.quorate.chain.module;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
+
 /**
  * A reason for which a module rejects calls. A block commits to the code, the variant and the details; the sentence is
  * made when somebody asks. Immutable.
@@ -27,7 +28,8 @@ public record FailureReason(String code, int variant, String template) {
      */
     public FailureReason {
         if (!CODE.matcher(code).matches()) {
-            throw new IllegalArgumentException("a failure code is 1 to 64 of A-Z, 0-9 and '_', and begins with a letter");
+            throw new IllegalArgumentException(
+                    "a failure code is 1 to 64 of A-Z, 0-9 and '_', and begins with a letter");
         }
     }
 

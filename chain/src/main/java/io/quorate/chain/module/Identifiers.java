@@ -1,6 +1,7 @@
 package io.quorate.chain.module;
 
 import java.util.regex.Pattern;
+
 /** Checks the syntax of names. Each method returns the name, or throws {@link IllegalArgumentException}. */
 public final class Identifiers {
     /** Maximum length of an identifier. */

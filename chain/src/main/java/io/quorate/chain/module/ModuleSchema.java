@@ -1,12 +1,13 @@
 package io.quorate.chain.module;
 
 import com.google.protobuf.ByteString;
-import java.util.List;
 import com.google.protobuf.Message;
 import io.quorate.protocol.types.ModuleSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * What a module declares about itself. Genesis holds the schema of a third party's module, so that commands and verifiers
  * need no jar. Immutable.
@@ -18,7 +19,14 @@ import java.util.TreeSet;
  * @param call the default instance of the calls' type; likewise {@code result} and {@code query}
  */
 public record ModuleSchema<S extends Message, C extends Message, R extends Message, Q extends Message>(
-        String name, int version, S settings, C call, R result, Q query, List<Table<?>> tables, List<FailureReason> failures) {
+        String name,
+        int version,
+        S settings,
+        C call,
+        R result,
+        Q query,
+        List<Table<?>> tables,
+        List<FailureReason> failures) {
     /**
      * Copies the lists.
      *
@@ -47,8 +55,8 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
     }
 
     /** A schema without tables and failures. */
-    public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleSchema<S, C, R, Q> of(
-            String name, int version, S settings, C call, R result, Q query) {
+    public static <S extends Message, C extends Message, R extends Message, Q extends Message>
+            ModuleSchema<S, C, R, Q> of(String name, int version, S settings, C call, R result, Q query) {
         return new ModuleSchema<>(name, version, settings, call, result, query, List.of(), List.of());
     }
 
@@ -60,10 +68,6 @@ public record ModuleSchema<S extends Message, C extends Message, R extends Messa
     /** The same with all reasons for which the module rejects a call. One that is not listed has no sentence. */
     public ModuleSchema<S, C, R, Q> withFailures(FailureReason... all) {
         return new ModuleSchema<>(name, version, settings, call, result, query, tables, List.of(all));
-    }
-
-    public Optional<Table<?>> table(String tableName) {
-        return tables.stream().filter(table -> table.name().equals(tableName)).findFirst();
     }
 
     /**

@@ -1,8 +1,9 @@
 package io.quorate.chain.module;
 
-import io.quorate.chain.proto.ChainProto;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorate.chain.proto.ChainProto;
+
 /** An operation of a transaction: a call of a module. Immutable. */
 public interface Operation {
     /** A call of any module, with a message of its call type. */
@@ -17,7 +18,11 @@ public interface Operation {
 
     /** The operation as a transaction holds it: a {@code quorate.chain.Operation}. */
     default byte[] encode() {
-        return ChainProto.Operation.newBuilder().setModule(module()).setCall(Encoding.embed(call())).build().toByteArray();
+        return ChainProto.Operation.newBuilder()
+                .setModule(module())
+                .setCall(Encoding.embed(call()))
+                .build()
+                .toByteArray();
     }
 
     /**
@@ -37,7 +42,8 @@ public interface Operation {
     /** Whether an encoded operation begins with this module's name. This is cheap; the rest may be malformed. */
     static boolean isFor(String module, byte[] operation) {
         // The tag of field 1, a length of one byte, and the name.
-        boolean matches = operation.length >= 2 + module.length() && operation[0] == 0x0a && operation[1] == module.length();
+        boolean matches =
+                operation.length >= 2 + module.length() && operation[0] == 0x0a && operation[1] == module.length();
         for (int at = 0; matches && at < module.length(); at++) {
             matches = operation[2 + at] == module.charAt(at);
         }

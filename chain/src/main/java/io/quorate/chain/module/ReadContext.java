@@ -1,10 +1,11 @@
 package io.quorate.chain.module;
 
+import com.google.protobuf.Message;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
-import com.google.protobuf.Message;
 import java.util.Optional;
+
 /** The state and the block that a module reads: the block being executed or, in a query, the latest final one. */
 public interface ReadContext extends StateReader {
     Height height();

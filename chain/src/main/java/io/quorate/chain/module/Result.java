@@ -1,8 +1,9 @@
 package io.quorate.chain.module;
 
-import io.quorate.chain.proto.ChainProto;
 import com.google.protobuf.Message;
+import io.quorate.chain.proto.ChainProto;
 import io.quorate.protocol.types.TransactionResult;
+
 /** The result of one operation of a successful transaction. Immutable. */
 public interface Result {
     /** A result of any module. */
@@ -17,7 +18,11 @@ public interface Result {
 
     /** The result as a {@link TransactionResult.Ok} holds it: a {@code quorate.chain.OperationResult}. */
     default byte[] encode() {
-        return ChainProto.OperationResult.newBuilder().setModule(module()).setResult(Encoding.embed(message())).build().toByteArray();
+        return ChainProto.OperationResult.newBuilder()
+                .setModule(module())
+                .setResult(Encoding.embed(message()))
+                .build()
+                .toByteArray();
     }
 
     /**

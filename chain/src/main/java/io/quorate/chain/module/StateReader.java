@@ -1,9 +1,10 @@
 package io.quorate.chain.module;
 
+import com.google.protobuf.Message;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.Message;
 import java.util.Optional;
+
 /** Reads the tables of all modules. Reads see the writes before them. Not thread-safe. */
 public interface StateReader {
     /** The value of a key; empty if it has none, or if no table can have this key. */

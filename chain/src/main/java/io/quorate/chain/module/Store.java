@@ -1,6 +1,7 @@
 package io.quorate.chain.module;
 
 import com.google.protobuf.Message;
+
 /** Reads the tables of all modules, and writes those in the module's own schema. Not thread-safe. */
 public interface Store extends StateReader {
     /**

@@ -1,6 +1,7 @@
 package io.quorate.chain.module;
 
 import com.google.protobuf.Message;
+
 /**
  * A table of a module: a map from strings to messages. Declare it as a constant, and list it in {@link
  * ModuleSchema#withTables}. Every entry is a leaf of the Merkle state, so a receipt can prove its value or its absence.

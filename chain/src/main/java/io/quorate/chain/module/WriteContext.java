@@ -1,8 +1,9 @@
 package io.quorate.chain.module;
 
+import io.quorate.crypto.signature.PublicKey;
 import java.util.Map;
 import java.util.OptionalLong;
-import io.quorate.crypto.signature.PublicKey;
+
 /** What a module may do while a block is executed. */
 public interface WriteContext extends ReadContext, Store {
     /** Maximum number of fields of an event. */

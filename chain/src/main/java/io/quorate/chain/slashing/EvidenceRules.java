@@ -2,14 +2,14 @@ package io.quorate.chain.slashing;
 
 import com.google.protobuf.Empty;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.proto.StakingProto;
-import io.quorate.chain.staking.StakingContext;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.StakingProto;
+import io.quorate.chain.slashing.Slash.Reason;
 import io.quorate.chain.staking.ActivationQueue;
 import io.quorate.chain.staking.ConsensusKeys;
 import io.quorate.chain.staking.PastSets;
-import io.quorate.chain.slashing.Slash.Reason;
 import io.quorate.chain.staking.StakeTotals;
+import io.quorate.chain.staking.StakingContext;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -49,7 +49,14 @@ public final class EvidenceRules {
     private EvidenceRules() {}
 
     public static ModuleSchema<?, ?, ?, ?> schema() {
-        return ModuleSchema.of(SubmitEvidence.MODULE, 1, Empty.getDefaultInstance(), StakingProto.SubmitEvidence.getDefaultInstance(), StakingProto.Slashed.getDefaultInstance(), Empty.getDefaultInstance()).withFailures(SlashingFailures.all());
+        return ModuleSchema.of(
+                        SubmitEvidence.MODULE,
+                        1,
+                        Empty.getDefaultInstance(),
+                        StakingProto.SubmitEvidence.getDefaultInstance(),
+                        StakingProto.Slashed.getDefaultInstance(),
+                        Empty.getDefaultInstance())
+                .withFailures(SlashingFailures.all());
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.quorate.chain.slashing;
 
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.chain.module.Operation;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Evidence;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +29,6 @@ public final class RecordedEvidence {
                         .filter(transaction -> transaction.id().equals(slash.transaction()))
                         .findFirst())
                 .map(transaction -> Operation.envelope(transaction.operations().get(0)))
-.map(operation -> SubmitEvidence.decode(operation.getCall()).evidence());
+                .map(operation -> SubmitEvidence.decode(operation.getCall()).evidence());
     }
 }

@@ -60,8 +60,6 @@ public record Slash(
         }
     }
 
-
-
     /** The stored form. The state root commits to it. */
     public byte[] toBytes() {
         return Encoding.encode(toProto());
@@ -72,10 +70,32 @@ public record Slash(
     }
 
     StakingProto.Slash toProto() {
-        return StakingProto.Slash.newBuilder().setAccount(ByteString.copyFrom(account.toBytes())).setConsensusKey(ByteString.copyFrom(key.toBytes())).setReason(StakingProto.Slash.Reason.valueOf(reason.name())).setEpoch(round.epoch().number()).setView(round.view().number()).setPenalty(penalty.units()).setRemainingStake(left.units()).setEvidenceHash(ByteString.copyFrom(evidence.toBytes())).setHeight(height.number()).setTimeMillis(time.millis()).setTransaction(ByteString.copyFrom(transaction.hash().toBytes())).build();
+        return StakingProto.Slash.newBuilder()
+                .setAccount(ByteString.copyFrom(account.toBytes()))
+                .setConsensusKey(ByteString.copyFrom(key.toBytes()))
+                .setReason(StakingProto.Slash.Reason.valueOf(reason.name()))
+                .setEpoch(round.epoch().number())
+                .setView(round.view().number())
+                .setPenalty(penalty.units())
+                .setRemainingStake(left.units())
+                .setEvidenceHash(ByteString.copyFrom(evidence.toBytes()))
+                .setHeight(height.number())
+                .setTimeMillis(time.millis())
+                .setTransaction(ByteString.copyFrom(transaction.hash().toBytes()))
+                .build();
     }
 
     static Slash of(StakingProto.Slash slash) {
-        return new Slash(PublicKey.of(slash.getAccount().toByteArray()), PublicKey.of(slash.getConsensusKey().toByteArray()), Reason.valueOf(slash.getReason().name()), new Round(new Epoch(slash.getEpoch()), new View(slash.getView())), new VotingPower(slash.getPenalty()), new VotingPower(slash.getRemainingStake()), Hash.of(slash.getEvidenceHash().toByteArray()), new Height(slash.getHeight()), new BlockTime(slash.getTimeMillis()), new TransactionId(Hash.of(slash.getTransaction().toByteArray())));
+        return new Slash(
+                PublicKey.of(slash.getAccount().toByteArray()),
+                PublicKey.of(slash.getConsensusKey().toByteArray()),
+                Reason.valueOf(slash.getReason().name()),
+                new Round(new Epoch(slash.getEpoch()), new View(slash.getView())),
+                new VotingPower(slash.getPenalty()),
+                new VotingPower(slash.getRemainingStake()),
+                Hash.of(slash.getEvidenceHash().toByteArray()),
+                new Height(slash.getHeight()),
+                new BlockTime(slash.getTimeMillis()),
+                new TransactionId(Hash.of(slash.getTransaction().toByteArray())));
     }
 }

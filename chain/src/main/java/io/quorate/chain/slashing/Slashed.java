@@ -1,9 +1,10 @@
 package io.quorate.chain.slashing;
 
-import java.util.List;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.StakingProto;
+import java.util.List;
+
 /**
  * The result of {@link SubmitEvidence}.
  *
@@ -20,7 +21,9 @@ public record Slashed(List<Slash> slashes) implements Result {
      * @throws IllegalArgumentException if it is malformed
      */
     public static Slashed decode(byte[] encoded) {
-        return new Slashed(Result.decode(StakingProto.Slashed.getDefaultInstance(), encoded).getSlashesList().stream().map(Slash::of).toList());
+        return new Slashed(Result.decode(StakingProto.Slashed.getDefaultInstance(), encoded).getSlashesList().stream()
+                .map(Slash::of)
+                .toList());
     }
 
     @Override
@@ -30,6 +33,8 @@ public record Slashed(List<Slash> slashes) implements Result {
 
     @Override
     public Message message() {
-        return StakingProto.Slashed.newBuilder().addAllSlashes(slashes.stream().map(Slash::toProto).toList()).build();
+        return StakingProto.Slashed.newBuilder()
+                .addAllSlashes(slashes.stream().map(Slash::toProto).toList())
+                .build();
     }
 }

@@ -1,10 +1,11 @@
 package io.quorate.chain.staking;
 
-import io.quorate.protocol.types.ChainId;
-import java.util.Optional;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.ingress.Verifier;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Staking;
+import java.util.Optional;
+
 /**
  * The fixed rules of one chain.
  *
@@ -13,4 +14,5 @@ import io.quorate.protocol.ingress.Verifier;
  * @param votes the scheme of consensus votes
  * @param verifier checks evidence
  */
-public record ChainRules(ChainId chain, Optional<ChainId> previousChain, Staking staking, SignatureScheme votes, Verifier verifier) {}
+public record ChainRules(
+        ChainId chain, Optional<ChainId> previousChain, Staking staking, SignatureScheme votes, Verifier verifier) {}

@@ -1,6 +1,5 @@
 package io.quorate.chain.staking;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.RecordReader;
 import io.quorate.chain.state.RecordWriter;
@@ -8,6 +7,7 @@ import io.quorate.chain.state.Space;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.List;

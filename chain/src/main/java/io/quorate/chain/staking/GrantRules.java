@@ -1,8 +1,8 @@
 package io.quorate.chain.staking;
 
 import io.quorate.chain.module.Result;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.chain.staking.StakingOperation.GrantStake;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;

@@ -1,19 +1,21 @@
 package io.quorate.chain.staking;
 
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.port.Application.Event;
-import java.util.List;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.PublicKey;
-import java.util.SortedMap;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.Transaction;
+import java.util.List;
+import java.util.SortedMap;
+
 /**
  * The context of a staking or slashing operation. Unlike a module, it may change the whole state.
  *
  * @param events the list that new events are added to; discarded if the transaction fails
  */
-public record StakingContext(Overlay state, ChainRules rules, BlockContext block, Transaction transaction, List<Event> events) {
+public record StakingContext(
+        Overlay state, ChainRules rules, BlockContext block, Transaction transaction, List<Event> events) {
     PublicKey sender() {
         return transaction.sender();
     }

@@ -1,33 +1,50 @@
 package io.quorate.chain.staking;
 
-import java.util.ArrayList;
 import io.quorate.chain.module.FailureReason;
+import java.util.ArrayList;
 import java.util.List;
+
 /** The failures of the module "staking". If several apply, the result has the first. */
 public final class StakingFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
-    public static final FailureReason UNJAIL_TOO_EARLY = reason("TOO_EARLY", 3, "the sender was jailed in this epoch: wait for the next one");
-    public static final FailureReason NO_STAKE_ACCOUNT = reason("NOT_A_VALIDATOR", 0, "the sender's account has no stake");
+    public static final FailureReason UNJAIL_TOO_EARLY =
+            reason("TOO_EARLY", 3, "the sender was jailed in this epoch: wait for the next one");
+    public static final FailureReason NO_STAKE_ACCOUNT =
+            reason("NOT_A_VALIDATOR", 0, "the sender's account has no stake");
     public static final FailureReason VALIDATOR_LEFT = reason("NOT_A_VALIDATOR", 1, "the sender has left");
     public static final FailureReason NOT_A_VALIDATOR = reason("NOT_A_VALIDATOR", 2, "the sender is not a validator");
-    public static final FailureReason NOT_IN_VALIDATOR_SET = reason("NOT_A_VALIDATOR", 3, "only validators of the current set grant stake");
-    public static final FailureReason SENDER_JAILED_FOR_GOOD = reason("JAILED_FOR_GOOD", 0, "the sender equivocated and is jailed for good");
-    public static final FailureReason GRANTEE_JAILED_FOR_GOOD = reason("JAILED_FOR_GOOD", 1, "the account is jailed for good");
+    public static final FailureReason NOT_IN_VALIDATOR_SET =
+            reason("NOT_A_VALIDATOR", 3, "only validators of the current set grant stake");
+    public static final FailureReason SENDER_JAILED_FOR_GOOD =
+            reason("JAILED_FOR_GOOD", 0, "the sender equivocated and is jailed for good");
+    public static final FailureReason GRANTEE_JAILED_FOR_GOOD =
+            reason("JAILED_FOR_GOOD", 1, "the account is jailed for good");
     public static final FailureReason JAILED = reason("JAILED", 0, "the sender is jailed: send Unjail first");
-    public static final FailureReason ACTIVATION_PENDING = reason("CHANGE_PENDING", 0, "the sender has a change in the activation queue until the epoch ends");
-    public static final FailureReason ROTATION_PENDING = reason("CHANGE_PENDING", 1, "the sender's key is about to be replaced");
-    public static final FailureReason ALREADY_A_VALIDATOR = reason("ALREADY_A_VALIDATOR", 0, "the sender is a validator");
+    public static final FailureReason ACTIVATION_PENDING =
+            reason("CHANGE_PENDING", 0, "the sender has a change in the activation queue until the epoch ends");
+    public static final FailureReason ROTATION_PENDING =
+            reason("CHANGE_PENDING", 1, "the sender's key is about to be replaced");
+    public static final FailureReason ALREADY_A_VALIDATOR =
+            reason("ALREADY_A_VALIDATOR", 0, "the sender is a validator");
     public static final FailureReason NOT_JAILED = reason("NOT_JAILED", 0, "the sender is not jailed");
     public static final FailureReason NO_STAKE = reason("NO_STAKE", 0, "the sender has no stake left");
-    public static final FailureReason LINE_FULL = reason("LINE_FULL", 0, "the activation queue is full with {} entries: retry in the next epoch");
-    public static final FailureReason KEY_TAKEN = reason("KEY_TAKEN", 0, "the consensus key belongs, or once belonged, to another validator");
-    public static final FailureReason NEW_KEY_TAKEN = reason("KEY_TAKEN", 1, "the new key belongs, or once belonged, to a validator");
-    public static final FailureReason INVALID_KEY = reason("INVALID_KEY", 0, "the consensus key is not valid in the chain's signature scheme");
-    public static final FailureReason INVALID_NEW_KEY = reason("INVALID_KEY", 1, "the new key is not valid in the chain's signature scheme");
-    public static final FailureReason INVALID_JOIN_PROOF = reason("INVALID_PROOF", 0, "the consensus key's proof of possession is invalid");
-    public static final FailureReason INVALID_ROTATION_PROOF = reason("INVALID_PROOF", 1, "the old key and the new one did not both sign the rotation");
-    public static final FailureReason GRANT_MISMATCH = reason("GRANT_MISMATCH", 0, "the grant of this id is of {} to {}");
+    public static final FailureReason LINE_FULL =
+            reason("LINE_FULL", 0, "the activation queue is full with {} entries: retry in the next epoch");
+    public static final FailureReason KEY_TAKEN =
+            reason("KEY_TAKEN", 0, "the consensus key belongs, or once belonged, to another validator");
+    public static final FailureReason NEW_KEY_TAKEN =
+            reason("KEY_TAKEN", 1, "the new key belongs, or once belonged, to a validator");
+    public static final FailureReason INVALID_KEY =
+            reason("INVALID_KEY", 0, "the consensus key is not valid in the chain's signature scheme");
+    public static final FailureReason INVALID_NEW_KEY =
+            reason("INVALID_KEY", 1, "the new key is not valid in the chain's signature scheme");
+    public static final FailureReason INVALID_JOIN_PROOF =
+            reason("INVALID_PROOF", 0, "the consensus key's proof of possession is invalid");
+    public static final FailureReason INVALID_ROTATION_PROOF =
+            reason("INVALID_PROOF", 1, "the old key and the new one did not both sign the rotation");
+    public static final FailureReason GRANT_MISMATCH =
+            reason("GRANT_MISMATCH", 0, "the grant of this id is of {} to {}");
     public static final FailureReason ALREADY_GRANTED = reason("ALREADY_GRANTED", 0, "the grant is executed");
     public static final FailureReason ALREADY_SIGNED = reason("ALREADY_SIGNED", 0, "the sender has signed the grant");
     public static final FailureReason STAKE_LIMIT = reason("STAKE_LIMIT", 0, "the total stake would exceed 2^61");

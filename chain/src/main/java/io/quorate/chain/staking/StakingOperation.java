@@ -1,14 +1,15 @@
 package io.quorate.chain.staking;
 
 import com.google.protobuf.ByteString;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.chain.proto.StakingProto;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.VotingPower;
+
 /**
  * The calls of the module "staking" as records. The constructors check the format, and throw {@link
  * IllegalArgumentException}.
@@ -66,7 +67,6 @@ public sealed interface StakingOperation extends Operation {
         }
     }
 
-
     @Override
     default String module() {
         return MODULE;
@@ -76,11 +76,20 @@ public sealed interface StakingOperation extends Operation {
     default StakingProto.Call call() {
         StakingProto.Call.Builder call = StakingProto.Call.newBuilder();
         if (this instanceof Join join) {
-            call.getJoinBuilder().setName(join.name()).setConsensusKey(ByteString.copyFrom(join.consensusKey().toBytes())).setProof(ByteString.copyFrom(join.proof().toBytes()));
+            call.getJoinBuilder()
+                    .setName(join.name())
+                    .setConsensusKey(ByteString.copyFrom(join.consensusKey().toBytes()))
+                    .setProof(ByteString.copyFrom(join.proof().toBytes()));
         } else if (this instanceof RotateKey rotate) {
-            call.getRotateKeyBuilder().setNewKey(ByteString.copyFrom(rotate.newKey().toBytes())).setOldKeySignature(ByteString.copyFrom(rotate.byOld().toBytes())).setNewKeySignature(ByteString.copyFrom(rotate.byNew().toBytes()));
+            call.getRotateKeyBuilder()
+                    .setNewKey(ByteString.copyFrom(rotate.newKey().toBytes()))
+                    .setOldKeySignature(ByteString.copyFrom(rotate.byOld().toBytes()))
+                    .setNewKeySignature(ByteString.copyFrom(rotate.byNew().toBytes()));
         } else if (this instanceof GrantStake grant) {
-            call.getGrantStakeBuilder().setId(ByteString.copyFrom(grant.id().toBytes())).setAccount(ByteString.copyFrom(grant.account().toBytes())).setAmount(grant.amount().units());
+            call.getGrantStakeBuilder()
+                    .setId(ByteString.copyFrom(grant.id().toBytes()))
+                    .setAccount(ByteString.copyFrom(grant.account().toBytes()))
+                    .setAmount(grant.amount().units());
         } else if (this instanceof Leave) {
             call.setLeave(StakingProto.Leave.getDefaultInstance());
         } else {
@@ -100,11 +109,23 @@ public sealed interface StakingOperation extends Operation {
         StakingProto.RotateKey rotate = call.getRotateKey();
         StakingProto.GrantStake grant = call.getGrantStake();
         return switch (call.getKindCase()) {
-            case JOIN -> new Join(join.getName(), PublicKey.of(join.getConsensusKey().toByteArray()), Signature.of(join.getProof().toByteArray()));
+            case JOIN ->
+                new Join(
+                        join.getName(),
+                        PublicKey.of(join.getConsensusKey().toByteArray()),
+                        Signature.of(join.getProof().toByteArray()));
             case LEAVE -> new Leave();
             case UNJAIL -> new Unjail();
-            case ROTATE_KEY -> new RotateKey(PublicKey.of(rotate.getNewKey().toByteArray()), Signature.of(rotate.getOldKeySignature().toByteArray()), Signature.of(rotate.getNewKeySignature().toByteArray()));
-            case GRANT_STAKE -> new GrantStake(Bytes.of(grant.getId().toByteArray()), PublicKey.of(grant.getAccount().toByteArray()), new VotingPower(grant.getAmount()));
+            case ROTATE_KEY ->
+                new RotateKey(
+                        PublicKey.of(rotate.getNewKey().toByteArray()),
+                        Signature.of(rotate.getOldKeySignature().toByteArray()),
+                        Signature.of(rotate.getNewKeySignature().toByteArray()));
+            case GRANT_STAKE ->
+                new GrantStake(
+                        Bytes.of(grant.getId().toByteArray()),
+                        PublicKey.of(grant.getAccount().toByteArray()),
+                        new VotingPower(grant.getAmount()));
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };
     }

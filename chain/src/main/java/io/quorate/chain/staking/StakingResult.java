@@ -1,10 +1,11 @@
 package io.quorate.chain.staking;
 
 import com.google.protobuf.ByteString;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.StakingProto;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.VotingPower;
+
 /** The results of the module "staking" as records. */
 public sealed interface StakingResult extends Result {
     /**
@@ -27,7 +28,6 @@ public sealed interface StakingResult extends Result {
      */
     record Granted(VotingPower signed, VotingPower quorum, boolean executed) implements StakingResult {}
 
-
     @Override
     default String module() {
         return StakingOperation.MODULE;
@@ -41,7 +41,10 @@ public sealed interface StakingResult extends Result {
         } else if (this instanceof Rotating rotating) {
             result.setNextKey(ByteString.copyFrom(rotating.newKey().toBytes()));
         } else if (this instanceof Granted granted) {
-            result.getGrantedBuilder().setSignedPower(granted.signed().units()).setQuorum(granted.quorum().units()).setExecuted(granted.executed());
+            result.getGrantedBuilder()
+                    .setSignedPower(granted.signed().units())
+                    .setQuorum(granted.quorum().units())
+                    .setExecuted(granted.executed());
         }
         return result.build();
     }
@@ -57,7 +60,11 @@ public sealed interface StakingResult extends Result {
         return switch (result.getKindCase()) {
             case QUEUE_POSITION -> new Queued(result.getQueuePosition());
             case NEXT_KEY -> new Rotating(PublicKey.of(result.getNextKey().toByteArray()));
-            case GRANTED -> new Granted(new VotingPower(granted.getSignedPower()), new VotingPower(granted.getQuorum()), granted.getExecuted());
+            case GRANTED ->
+                new Granted(
+                        new VotingPower(granted.getSignedPower()),
+                        new VotingPower(granted.getQuorum()),
+                        granted.getExecuted());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the result is empty");
         };
     }

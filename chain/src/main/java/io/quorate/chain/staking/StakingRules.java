@@ -2,19 +2,19 @@ package io.quorate.chain.staking;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.state.Overlay;
-import io.quorate.protocol.types.Staking;
-import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
-import io.quorate.chain.staking.ValidatorAccount.Keys;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
+import io.quorate.chain.staking.ValidatorAccount.Keys;
+import io.quorate.chain.state.Overlay;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Staking;
 import java.util.Optional;
 
 /**
@@ -30,7 +30,14 @@ public final class StakingRules {
     private StakingRules() {}
 
     public static ModuleSchema<?, ?, ?, ?> schema() {
-        return ModuleSchema.of(StakingOperation.MODULE, 1, Empty.getDefaultInstance(), StakingProto.Call.getDefaultInstance(), StakingProto.Result.getDefaultInstance(), Empty.getDefaultInstance()).withFailures(StakingFailures.all());
+        return ModuleSchema.of(
+                        StakingOperation.MODULE,
+                        1,
+                        Empty.getDefaultInstance(),
+                        StakingProto.Call.getDefaultInstance(),
+                        StakingProto.Result.getDefaultInstance(),
+                        Empty.getDefaultInstance())
+                .withFailures(StakingFailures.all());
     }
 
     /** The stake and the validators of genesis. */

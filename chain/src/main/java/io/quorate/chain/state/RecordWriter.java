@@ -4,7 +4,6 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,7 +79,6 @@ public final class RecordWriter {
     public RecordWriter text(String text) {
         return bytes(Encoding.utf8(text));
     }
-
 
     public byte[] toBytes() {
         return Arrays.copyOf(buffer, length);

@@ -1,17 +1,17 @@
 package io.quorate.chain.store;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.proto.ChainProto.IndexPage;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.ReadableState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
-import io.quorate.chain.module.Encoding;
 import java.util.List;
-import io.quorate.chain.state.Overlay;
-import io.quorate.protocol.port.ReadableState;
-import io.quorate.chain.module.Table;
-import io.quorate.chain.proto.ChainProto.IndexPage;
 
 /**
  * The keys of a sorted table, as a B+ tree. Its pages are proven entries, so its layout, and with it the work of each
@@ -148,7 +148,9 @@ final class SortedIndex {
 
     private static IndexPage read(ReadableState state, Table<?> table, long number) {
         IndexPage empty = IndexPage.getDefaultInstance();
-        return state.get(TableKeys.indexPage(table, number)).map(bytes -> Encoding.decode(empty, bytes)).orElse(empty);
+        return state.get(TableKeys.indexPage(table, number))
+                .map(bytes -> Encoding.decode(empty, bytes))
+                .orElse(empty);
     }
 
     private void write(Node node) {

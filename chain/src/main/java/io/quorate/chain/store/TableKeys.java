@@ -1,11 +1,12 @@
 package io.quorate.chain.store;
 
 import io.quorate.chain.module.Encoding;
-import java.util.Optional;
-import io.quorate.chain.state.Space;
-import java.nio.charset.StandardCharsets;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.chain.module.Table;
+import io.quorate.chain.state.Space;
+import io.quorate.protocol.port.StateKey;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
 /** The state keys of modules' entries: the byte 'M', then {@code module/table/key} in UTF-8. */
 public final class TableKeys {
     private TableKeys() {}

@@ -1,12 +1,13 @@
 package io.quorate.chain.store;
 
-import java.util.List;
-import java.util.Map;
 import com.google.protobuf.Message;
-import java.util.Optional;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Table;
+import io.quorate.protocol.port.ReadableState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /** Reads the tables of modules from a state. As thread-safe as the state. */
 public class TableReader implements StateReader {
     private final ReadableState state;

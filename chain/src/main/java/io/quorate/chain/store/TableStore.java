@@ -1,12 +1,13 @@
 package io.quorate.chain.store;
 
-import io.quorate.chain.module.Encoding;
 import com.google.protobuf.Message;
+import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.chain.state.Overlay;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
+import io.quorate.chain.state.Overlay;
+import io.quorate.protocol.port.StateKey;
+
 /** One module's access to an overlay. Not thread-safe. */
 public class TableStore extends TableReader implements Store {
     private final Overlay state;
@@ -22,7 +23,8 @@ public class TableStore extends TableReader implements Store {
     public final <V extends Message> void put(Table<V> table, String key, V value) {
         StateKey entry = writableKey(table, key);
         if (value.getSerializedSize() > Table.MAX_VALUE_BYTES) {
-            throw new IllegalArgumentException("a value of " + table + " has at most " + Table.MAX_VALUE_BYTES + " bytes");
+            throw new IllegalArgumentException(
+                    "a value of " + table + " has at most " + Table.MAX_VALUE_BYTES + " bytes");
         }
         if (table.isSorted() && state.get(entry).isEmpty()) {
             new SortedIndex(state, table).add(key);

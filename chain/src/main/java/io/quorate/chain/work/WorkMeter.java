@@ -2,6 +2,7 @@ package io.quorate.chain.work;
 
 import io.quorate.protocol.port.Application.Event;
 import java.nio.charset.StandardCharsets;
+
 /**
  * Counts work against a limit. An exhausted meter stays exhausted: every later charge throws too, even one of nothing.
  * So whoever charges for a call's result also learns if the call swallowed the exception. Not thread-safe.
@@ -56,7 +57,9 @@ public final class WorkMeter {
     /** Charges for an event and the bytes of its fields, as {@link #charge(Price, long)}. */
     public void charge(Event event) {
         charge(Price.EVENT);
-        event.fields().forEach((name, value) -> charge(Price.BYTE_WRITTEN, (long) name.length() + value.getBytes(StandardCharsets.UTF_8).length));
+        event.fields()
+                .forEach((name, value) -> charge(
+                        Price.BYTE_WRITTEN, (long) name.length() + value.getBytes(StandardCharsets.UTF_8).length));
     }
 
     /** The units charged so far; the whole limit once the meter is exhausted. */

@@ -1,11 +1,11 @@
 package io.quorate.cli.bench;
 
-import io.quorate.chain.Chain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.Chain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.quorate.cli.bench;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
 import java.security.SecureRandom;

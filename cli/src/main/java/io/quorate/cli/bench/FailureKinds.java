@@ -1,7 +1,7 @@
 package io.quorate.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.api.rpc.ErrorCode;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 

@@ -1,12 +1,12 @@
 package io.quorate.cli.bench;
 
-import io.quorate.ledger.Ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.cli.bench.BenchWorkload.Shape;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;

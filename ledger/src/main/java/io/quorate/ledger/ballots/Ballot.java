@@ -1,9 +1,9 @@
 package io.quorate.ledger.ballots;
 
-import java.util.Optional;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
+import java.util.Optional;
 
 /**
  * A counted vote on a decision. Votes are never changed, so they form the audit trail.
@@ -16,6 +16,13 @@ public record Ballot(String instance, String value, long weight, Height height, 
     /** The vote of a stored ballot; empty if it is not revealed yet. */
     public static Optional<Ballot> of(QuorumProto.Ballot stored) {
         QuorumProto.Origin counted = stored.getCounted();
-        return stored.hasCounted() ? Optional.of(new Ballot(stored.getInstance(), stored.getValue(), stored.getWeight(), Origins.height(counted), Origins.transaction(counted))) : Optional.empty();
+        return stored.hasCounted()
+                ? Optional.of(new Ballot(
+                        stored.getInstance(),
+                        stored.getValue(),
+                        stored.getWeight(),
+                        Origins.height(counted),
+                        Origins.transaction(counted)))
+                : Optional.empty();
     }
 }

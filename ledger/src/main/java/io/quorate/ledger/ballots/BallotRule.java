@@ -45,8 +45,6 @@ public sealed interface BallotRule {
         return new Open(Optional.empty());
     }
 
-
-
     default QuorumProto.BallotRule toProto() {
         QuorumProto.BallotRule.Builder out = QuorumProto.BallotRule.newBuilder();
         end().ifPresent(time -> out.setDeadline(time.millis()));
@@ -63,6 +61,8 @@ public sealed interface BallotRule {
      */
     static BallotRule of(QuorumProto.BallotRule rule) {
         BlockTime deadline = new BlockTime(rule.getDeadline());
-        return rule.hasCommitDeadline() ? new Secret(new BlockTime(rule.getCommitDeadline()), deadline) : new Open(rule.hasDeadline() ? Optional.of(deadline) : Optional.empty());
+        return rule.hasCommitDeadline()
+                ? new Secret(new BlockTime(rule.getCommitDeadline()), deadline)
+                : new Open(rule.hasDeadline() ? Optional.of(deadline) : Optional.empty());
     }
 }

@@ -1,13 +1,13 @@
 package io.quorate.ledger.ballots;
 
-import java.nio.ByteBuffer;
 import io.quorate.chain.module.Encoding;
-import java.util.List;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Blake3;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * Computes the commitment to a vote in a secret ballot (ledger.md, Secret ballots): the BLAKE3 hash of
@@ -35,8 +35,15 @@ public final class Commitment {
      */
     public static Hash of(ChainId chain, String decision, String instanceId, String value, Bytes nonce) {
         requireNonce(nonce);
-        List<byte[]> parts = List.of(TAG, chain.hash().toBytes(), Encoding.utf8(decision), Encoding.utf8(instanceId), Encoding.utf8(value), nonce.toBytes());
-        ByteBuffer out = ByteBuffer.allocate(parts.stream().mapToInt(part -> Integer.BYTES + part.length).sum());
+        List<byte[]> parts = List.of(
+                TAG,
+                chain.hash().toBytes(),
+                Encoding.utf8(decision),
+                Encoding.utf8(instanceId),
+                Encoding.utf8(value),
+                nonce.toBytes());
+        ByteBuffer out = ByteBuffer.allocate(
+                parts.stream().mapToInt(part -> Integer.BYTES + part.length).sum());
         parts.forEach(part -> out.putInt(part.length).put(part));
         return Blake3.hash(out.array());
     }

@@ -3,15 +3,19 @@ package io.quorate.ledger.ballots;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.CallContext;
 import io.quorate.crypto.hash.Hash;
-import io.quorate.protocol.types.Height;
 import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
+
 /** Converts the block and the transaction that recorded something. */
 public final class Origins {
     private Origins() {}
 
     public static QuorumProto.Origin of(Height height, TransactionId transaction) {
-        return QuorumProto.Origin.newBuilder().setHeight(height.number()).setTransaction(ByteString.copyFrom(transaction.hash().toBytes())).build();
+        return QuorumProto.Origin.newBuilder()
+                .setHeight(height.number())
+                .setTransaction(ByteString.copyFrom(transaction.hash().toBytes()))
+                .build();
     }
 
     public static QuorumProto.Origin of(CallContext context) {

@@ -1,7 +1,7 @@
 package io.quorate.ledger.ballots;
 
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
@@ -29,12 +29,14 @@ public record SealedBallot(
      */
     public record Reveal(String value, Height height, TransactionId transaction) {}
 
-
-
-
-
     /** Reads a stored ballot, which must have a commitment. */
     public static SealedBallot of(QuorumProto.Ballot stored) {
-        return new SealedBallot(stored.getInstance(), stored.getWeight(), Hash.of(stored.getCommitment().toByteArray()), Origins.height(stored.getCommitted()), Origins.transaction(stored.getCommitted()), Ballot.of(stored).map(vote -> new Reveal(vote.value(), vote.height(), vote.transaction())));
+        return new SealedBallot(
+                stored.getInstance(),
+                stored.getWeight(),
+                Hash.of(stored.getCommitment().toByteArray()),
+                Origins.height(stored.getCommitted()),
+                Origins.transaction(stored.getCommitted()),
+                Ballot.of(stored).map(vote -> new Reveal(vote.value(), vote.height(), vote.transaction())));
     }
 }

@@ -38,20 +38,22 @@ public record Count(int ballots, int votes, long weight, Optional<Leading> leadi
             return weight > other.weight || (weight == other.weight && reached < other.reached);
         }
 
-QuorumProto.Tally toProto() {
-return QuorumProto.Tally.newBuilder().setWeight(weight).setReached(reached).build();
-}
+        QuorumProto.Tally toProto() {
+            return QuorumProto.Tally.newBuilder()
+                    .setWeight(weight)
+                    .setReached(reached)
+                    .build();
+        }
 
-static Tally of(QuorumProto.Tally stored) {
-return new Tally(stored.getWeight(), stored.getReached());
-}
+        static Tally of(QuorumProto.Tally stored) {
+            return new Tally(stored.getWeight(), stored.getReached());
+        }
     }
 
     /** Adds a ballot. It counts once it is cast or revealed. */
     Count committing() {
         return new Count(ballots + 1, votes, weight, leading);
     }
-
 
     /**
      * Counts the vote of a ballot.
@@ -80,15 +82,23 @@ return new Tally(stored.getWeight(), stored.getReached());
         return leading.filter(ahead -> ahead.tally().reached() == number).isPresent();
     }
 
-
-
     QuorumProto.Decision.Count toProto() {
-        QuorumProto.Decision.Count.Builder out = QuorumProto.Decision.Count.newBuilder().setBallots(ballots).setVotes(votes).setWeight(weight);
-        leading.ifPresent(ahead -> out.setLeadingValue(ahead.value()).setLeading(ahead.tally().toProto()));
+        QuorumProto.Decision.Count.Builder out = QuorumProto.Decision.Count.newBuilder()
+                .setBallots(ballots)
+                .setVotes(votes)
+                .setWeight(weight);
+        leading.ifPresent(ahead ->
+                out.setLeadingValue(ahead.value()).setLeading(ahead.tally().toProto()));
         return out.build();
     }
 
     static Count of(QuorumProto.Decision.Count stored) {
-        return new Count(stored.getBallots(), stored.getVotes(), stored.getWeight(), stored.hasLeadingValue() ? Optional.of(new Leading(stored.getLeadingValue(), Tally.of(stored.getLeading()))) : Optional.empty());
+        return new Count(
+                stored.getBallots(),
+                stored.getVotes(),
+                stored.getWeight(),
+                stored.hasLeadingValue()
+                        ? Optional.of(new Leading(stored.getLeadingValue(), Tally.of(stored.getLeading())))
+                        : Optional.empty());
     }
 }

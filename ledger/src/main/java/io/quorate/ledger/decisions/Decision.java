@@ -1,10 +1,10 @@
 package io.quorate.ledger.decisions;
 
 import com.google.protobuf.ByteString;
-import io.quorate.ledger.ballots.Origins;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Origins;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import java.util.Comparator;
@@ -20,7 +20,13 @@ import java.util.stream.Stream;
  * @param lastVoter the instance of the latest ballot; the empty string if there is none
  */
 public record Decision(
-        String topic, Rules rules, Opening opening, Count count, Optional<Closing> closing, boolean pruned, String lastVoter) {
+        String topic,
+        Rules rules,
+        Opening opening,
+        Count count,
+        Optional<Closing> closing,
+        boolean pruned,
+        String lastVoter) {
 
     /** The status of a decision. */
     public enum Status {
@@ -37,14 +43,10 @@ public record Decision(
         /** The deadline passed before there was a result. */
         EXPIRED;
 
-
-
-
         /** Whether votes, commitments and reveals are no longer accepted. */
         public boolean isClosed() {
             return this == DECIDED || this == NO_CONSENSUS || this == EXPIRED;
         }
-
     }
 
     /**
@@ -171,12 +173,22 @@ public record Decision(
         return new Decision(topic, rules, opening, decided ? count : count.withoutLeader(), closing, true, "");
     }
 
-
-
     /** The stored form. The state root commits to it. */
     public QuorumProto.Decision toProto() {
-        QuorumProto.Decision.Builder out = QuorumProto.Decision.newBuilder().setTopic(topic).setNumber(opening.number()).setRules(rules.toProto()).setOpener(ByteString.copyFrom(opening.opener().toBytes())).setOpened(Origins.of(opening.height(), opening.transaction())).setOpenedTime(opening.time().millis()).setCount(count.toProto()).setPruned(pruned).setLastVoter(lastVoter);
-        closing.ifPresent(how -> out.getClosingBuilder().setStatus(QuorumProto.Status.valueOf(how.status().name())).setHeight(how.height().number()).setTime(how.time().millis()));
+        QuorumProto.Decision.Builder out = QuorumProto.Decision.newBuilder()
+                .setTopic(topic)
+                .setNumber(opening.number())
+                .setRules(rules.toProto())
+                .setOpener(ByteString.copyFrom(opening.opener().toBytes()))
+                .setOpened(Origins.of(opening.height(), opening.transaction()))
+                .setOpenedTime(opening.time().millis())
+                .setCount(count.toProto())
+                .setPruned(pruned)
+                .setLastVoter(lastVoter);
+        closing.ifPresent(how -> out.getClosingBuilder()
+                .setStatus(QuorumProto.Status.valueOf(how.status().name()))
+                .setHeight(how.height().number())
+                .setTime(how.time().millis()));
         return out.build();
     }
 
@@ -190,9 +202,26 @@ public record Decision(
     }
 
     static Decision of(QuorumProto.Decision stored) {
-        Opening opening = new Opening(stored.getNumber(), PublicKey.of(stored.getOpener().toByteArray()), Origins.height(stored.getOpened()), new BlockTime(stored.getOpenedTime()), Origins.transaction(stored.getOpened()));
+        Opening opening = new Opening(
+                stored.getNumber(),
+                PublicKey.of(stored.getOpener().toByteArray()),
+                Origins.height(stored.getOpened()),
+                new BlockTime(stored.getOpenedTime()),
+                Origins.transaction(stored.getOpened()));
         QuorumProto.Decision.Closing how = stored.getClosing();
-        Optional<Closing> closing = stored.hasClosing() ? Optional.of(new Closing(Status.valueOf(how.getStatus().name()), new Height(how.getHeight()), new BlockTime(how.getTime()))) : Optional.empty();
-        return new Decision(stored.getTopic(), Rules.of(stored.getRules()), opening, Count.of(stored.getCount()), closing, stored.getPruned(), stored.getLastVoter());
+        Optional<Closing> closing = stored.hasClosing()
+                ? Optional.of(new Closing(
+                        Status.valueOf(how.getStatus().name()),
+                        new Height(how.getHeight()),
+                        new BlockTime(how.getTime())))
+                : Optional.empty();
+        return new Decision(
+                stored.getTopic(),
+                Rules.of(stored.getRules()),
+                opening,
+                Count.of(stored.getCount()),
+                closing,
+                stored.getPruned(),
+                stored.getLastVoter());
     }
 }

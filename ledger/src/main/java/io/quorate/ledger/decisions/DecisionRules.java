@@ -1,8 +1,7 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.ballots.BallotRule;
-import java.util.ArrayList;
+import io.quorate.ledger.proto.QuorumProto;
 import java.util.List;
 
 /**
@@ -39,21 +38,22 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
                 new Electorate.Open(total), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline());
     }
 
-
-
-
-
-
     /** The call that opens a decision with these rules. */
     public QuorumProto.Open toProto(String topic) {
-        return encode(electorate).setDecision(topic).setQuorum(quorum.toProto()).setWeighting(weighting.toProto()).setBallot(ballot.toProto()).build();
+        return encode(electorate)
+                .setDecision(topic)
+                .setQuorum(quorum.toProto())
+                .setWeighting(weighting.toProto())
+                .setBallot(ballot.toProto())
+                .build();
     }
 
     static QuorumProto.Open.Builder encode(Electorate electorate) {
         QuorumProto.Open.Builder out = QuorumProto.Open.newBuilder();
         if (electorate instanceof Electorate.Grouped grouped) {
             out.getGroupedBuilder().setRequired(grouped.required()).setPerGroup(grouped.perGroup());
-            grouped.groups().forEach(group -> out.getGroupedBuilder().addGroupsBuilder().addAllIds(group));
+            grouped.groups()
+                    .forEach(group -> out.getGroupedBuilder().addGroupsBuilder().addAllIds(group));
         } else if (electorate instanceof Electorate.Listed) {
             out.getListedBuilder().addAllIds(electorate.instances());
         } else {
@@ -72,9 +72,19 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
         Electorate electorate = switch (open.getElectorateCase()) {
             case TOTAL_INSTANCES -> new Electorate.Open(open.getTotalInstances());
             case LISTED -> new Electorate.Listed(open.getListed().getIdsList());
-            case GROUPED -> new Electorate.Grouped(grouped.getGroupsList().stream().<List<String>>map(QuorumProto.Open.Instances::getIdsList).toList(), grouped.getRequired(), grouped.getPerGroup());
+            case GROUPED ->
+                new Electorate.Grouped(
+                        grouped.getGroupsList().stream()
+                                .<List<String>>map(QuorumProto.Open.Instances::getIdsList)
+                                .toList(),
+                        grouped.getRequired(),
+                        grouped.getPerGroup());
             case ELECTORATE_NOT_SET -> throw new IllegalArgumentException("a decision needs an electorate");
         };
-        return new DecisionRules(electorate, QuorumKind.of(open.getQuorum()), Weighting.of(open.getWeighting()), BallotRule.of(open.getBallot()));
+        return new DecisionRules(
+                electorate,
+                QuorumKind.of(open.getQuorum()),
+                Weighting.of(open.getWeighting()),
+                BallotRule.of(open.getBallot()));
     }
 }

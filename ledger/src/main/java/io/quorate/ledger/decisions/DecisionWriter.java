@@ -1,14 +1,5 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.protocol.types.BlockTime;
-import com.google.protobuf.ByteString;
-import io.quorate.chain.module.Encoding;
-import io.quorate.crypto.hash.Hash;
-import java.util.List;
-import java.util.Optional;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.chain.module.Store;
 import static io.quorate.ledger.decisions.QuorumTables.BALLOTS;
 import static io.quorate.ledger.decisions.QuorumTables.DEADLINES;
 import static io.quorate.ledger.decisions.QuorumTables.DECISIONS;
@@ -18,7 +9,16 @@ import static io.quorate.ledger.decisions.QuorumTables.GROUPS;
 import static io.quorate.ledger.decisions.QuorumTables.TALLIES;
 import static io.quorate.ledger.decisions.QuorumTables.TOPICS;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Store;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.decisions.Count.Tally;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.protocol.types.BlockTime;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes decisions and their votes. Callers check beforehand who may vote and when. The decision that a method returns
@@ -32,17 +32,24 @@ public record DecisionWriter(Store store) {
      */
     public Decision open(String topic, DecisionRules rules, List<Elector> electors, Opening opening) {
         long weight = electors.stream().mapToLong(Elector::weight).reduce(0, Math::addExact);
-        Rules.Electors summary = electors.isEmpty() ? Rules.Electors.first(rules.electorate().size()) : Rules.Electors.listed(rules.electorate(), weight);
+        Rules.Electors summary = electors.isEmpty()
+                ? Rules.Electors.first(rules.electorate().size())
+                : Rules.Electors.listed(rules.electorate(), weight);
         Decision decision = Decision.opened(topic, Rules.of(rules, summary), opening);
         if (!electors.isEmpty()) {
-            List<QuorumProto.Elector> stored = electors.stream().map(Elector::toProto).toList();
+            List<QuorumProto.Elector> stored =
+                    electors.stream().map(Elector::toProto).toList();
             stored.forEach(elector -> store.put(ELECTORS, Decisions.key(decision, elector.getInstance()), elector));
-            store.put(ELECTORATES, Decisions.key(decision), QuorumProto.Electorate.newBuilder().addAllElectors(stored).build());
+            store.put(
+                    ELECTORATES,
+                    Decisions.key(decision),
+                    QuorumProto.Electorate.newBuilder().addAllElectors(stored).build());
         }
         if (rules.quorum() == QuorumKind.GROUPS) {
             store.put(GROUPS, Decisions.key(decision), GroupVotes.none(electors).toProto());
         }
-        QuorumProto.Topic reference = QuorumProto.Topic.newBuilder().setTopic(topic).build();
+        QuorumProto.Topic reference =
+                QuorumProto.Topic.newBuilder().setTopic(topic).build();
         store.put(TOPICS, Decisions.key(decision), reference);
         deadlineKey(decision).ifPresent(key -> store.put(DEADLINES, key, reference));
         return decision;
@@ -50,25 +57,45 @@ public record DecisionWriter(Store store) {
 
     /** Counts the first vote of an elector in an open ballot. */
     public Decision cast(Decision decision, Elector elector, String value, QuorumProto.Origin origin) {
-        long weight = decision.rules().electors().groups().map(rule -> countInGroup(decision, elector, value, rule)).orElse(elector.weight());
-        Decision after = append(decision, elector, QuorumProto.Ballot.newBuilder().setValue(value).setCounted(origin));
+        long weight = decision.rules()
+                .electors()
+                .groups()
+                .map(rule -> countInGroup(decision, elector, value, rule))
+                .orElse(elector.weight());
+        Decision after = append(
+                decision,
+                elector,
+                QuorumProto.Ballot.newBuilder().setValue(value).setCounted(origin));
         return tally(after, value, weight, decision.count().ballots());
     }
 
     /** Adds the first commitment of an elector to a secret ballot. */
     public Decision commit(Decision decision, Elector elector, Hash commitment, QuorumProto.Origin origin) {
-        return append(decision, elector, QuorumProto.Ballot.newBuilder().setCommitment(ByteString.copyFrom(commitment.toBytes())).setCommitted(origin));
+        return append(
+                decision,
+                elector,
+                QuorumProto.Ballot.newBuilder()
+                        .setCommitment(ByteString.copyFrom(commitment.toBytes()))
+                        .setCommitted(origin));
     }
 
     /** Counts the vote of a commitment that was not revealed yet. */
     public Decision reveal(Decision decision, QuorumProto.Ballot ballot, String value, QuorumProto.Origin origin) {
-        store.put(BALLOTS, Decisions.key(decision, ballot.getInstance()), ballot.toBuilder().setValue(value).setCounted(origin).build());
+        store.put(
+                BALLOTS,
+                Decisions.key(decision, ballot.getInstance()),
+                ballot.toBuilder().setValue(value).setCounted(origin).build());
         return tally(decision, value, ballot.getWeight(), ballot.getNumber());
     }
 
     /** The final status, if the votes so far settle it whatever the remaining votes are. */
     public Optional<Decision.Status> settled(Decision decision) {
-        return decision.settled().or(() -> decision.rules().electors().groups().filter(rule -> !groupVotes(decision).canHaveResult(rule)).map(rule -> Decision.Status.NO_CONSENSUS));
+        return decision.settled()
+                .or(() -> decision.rules()
+                        .electors()
+                        .groups()
+                        .filter(rule -> !groupVotes(decision).canHaveResult(rule))
+                        .map(rule -> Decision.Status.NO_CONSENSUS));
     }
 
     public void save(Decision decision) {
@@ -92,7 +119,10 @@ public record DecisionWriter(Store store) {
     }
 
     private Decision append(Decision decision, Elector elector, QuorumProto.Ballot.Builder ballot) {
-        ballot.setInstance(elector.instance()).setNumber(decision.count().ballots()).setPreviousVoter(decision.lastVoter()).setWeight(elector.weight());
+        ballot.setInstance(elector.instance())
+                .setNumber(decision.count().ballots())
+                .setPreviousVoter(decision.lastVoter())
+                .setWeight(elector.weight());
         store.put(BALLOTS, Decisions.key(decision, elector.instance()), ballot.build());
         return decision.withBallotOf(elector.instance());
     }
@@ -100,11 +130,17 @@ public record DecisionWriter(Store store) {
     /** The decision holds the leading value's tally, so a vote for that value changes no further entry. */
     private Decision tally(Decision decision, String value, long weight, int number) {
         Optional<Count.Leading> leader = decision.count().leading();
-        Optional<Count.Leading> rival = leader.filter(leading -> !leading.value().equals(value));
-        Optional<Tally> before = rival.isPresent() ? store.get(TALLIES, Decisions.tallyKey(decision, value)).map(Tally::of) : leader.map(Count.Leading::tally);
+        Optional<Count.Leading> rival =
+                leader.filter(leading -> !leading.value().equals(value));
+        Optional<Tally> before = rival.isPresent()
+                ? store.get(TALLIES, Decisions.tallyKey(decision, value)).map(Tally::of)
+                : leader.map(Count.Leading::tally);
         Tally after = before.map(tally -> tally.plus(weight, number)).orElseGet(() -> new Tally(weight, number));
         rival.map(other -> after.isAheadOf(other.tally()) ? other : new Count.Leading(value, after))
-                .ifPresent(behind -> store.put(TALLIES, Decisions.tallyKey(decision, behind.value()), behind.tally().toProto()));
+                .ifPresent(behind -> store.put(
+                        TALLIES,
+                        Decisions.tallyKey(decision, behind.value()),
+                        behind.tally().toProto()));
         return decision.with(decision.count().revealing(value, after, weight));
     }
 

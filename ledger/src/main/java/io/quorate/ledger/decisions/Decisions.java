@@ -1,20 +1,20 @@
 package io.quorate.ledger.decisions;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import io.quorate.chain.module.Encoding;
-import java.util.List;
-import java.util.Optional;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.chain.module.StateReader;
-import io.quorate.chain.module.Table;
 import static io.quorate.ledger.decisions.QuorumTables.BALLOTS;
 import static io.quorate.ledger.decisions.QuorumTables.DECISIONS;
 import static io.quorate.ledger.decisions.QuorumTables.ELECTORATES;
 import static io.quorate.ledger.decisions.QuorumTables.ELECTORS;
 import static io.quorate.ledger.decisions.QuorumTables.TOPICS;
 
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.StateReader;
+import io.quorate.chain.module.Table;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.ledger.proto.QuorumProto;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads decisions and their votes. Another module may use it with its context, to act on a result:
@@ -42,7 +42,9 @@ public final class Decisions {
     /** The ballots in the order of votes or commitments; at most {@link Rules#MAX_TOTAL}, none after pruning. */
     public static List<QuorumProto.Ballot> ballots(StateReader state, Decision decision) {
         Deque<QuorumProto.Ballot> ballots = new ArrayDeque<>();
-        for (String voter = decision.lastVoter(); !voter.isEmpty(); voter = ballots.getFirst().getPreviousVoter()) {
+        for (String voter = decision.lastVoter();
+                !voter.isEmpty();
+                voter = ballots.getFirst().getPreviousVoter()) {
             ballots.addFirst(ballot(state, decision, voter).orElseThrow());
         }
         return List.copyOf(ballots);
@@ -59,12 +61,16 @@ public final class Decisions {
     }
 
     static List<Elector> storedElectors(StateReader state, Decision decision) {
-        return state.getOrDefault(ELECTORATES, key(decision)).getElectorsList().stream().map(Elector::of).toList();
+        return state.getOrDefault(ELECTORATES, key(decision)).getElectorsList().stream()
+                .map(Elector::of)
+                .toList();
     }
 
     /** An instance as an elector; empty if the decision lists its electors without it. */
     public static Optional<Elector> elector(StateReader state, Decision decision, String instance) {
-        return decision.rules().isListed() ? state.get(ELECTORS, key(decision, instance)).map(Elector::of) : Optional.of(new Elector(instance, 1));
+        return decision.rules().isListed()
+                ? state.get(ELECTORS, key(decision, instance)).map(Elector::of)
+                : Optional.of(new Elector(instance, 1));
     }
 
     static String key(Decision decision) {

@@ -1,7 +1,6 @@
 package io.quorate.ledger.decisions;
 
 import io.quorate.ledger.proto.QuorumProto;
-import java.util.List;
 
 /**
  * A listed instance that may vote on a decision.
@@ -16,7 +15,11 @@ public record Elector(String instance, long weight, int group) {
     }
 
     QuorumProto.Elector toProto() {
-        return QuorumProto.Elector.newBuilder().setInstance(instance).setWeight(weight).setGroup(group).build();
+        return QuorumProto.Elector.newBuilder()
+                .setInstance(instance)
+                .setWeight(weight)
+                .setGroup(group)
+                .build();
     }
 
     static Elector of(QuorumProto.Elector stored) {

@@ -1,9 +1,9 @@
 package io.quorate.ledger.decisions;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.ledger.proto.QuorumProto;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,13 +72,12 @@ record GroupVotes(List<Group> groups) {
         return byAnyValue + most >= rule.required();
     }
 
-
-
     QuorumProto.GroupVotes toProto() {
         QuorumProto.GroupVotes.Builder out = QuorumProto.GroupVotes.newBuilder();
         for (Group group : groups) {
             QuorumProto.GroupVotes.Group.Builder each = out.addGroupsBuilder().setOutstanding(group.left);
-            group.votes.forEach((value, votes) -> each.addValueHashes(ByteString.copyFrom(value.toBytes())).addVotes(votes));
+            group.votes.forEach((value, votes) ->
+                    each.addValueHashes(ByteString.copyFrom(value.toBytes())).addVotes(votes));
         }
         return out.build();
     }

@@ -1,11 +1,11 @@
 package io.quorate.ledger.decisions;
 
 import com.google.protobuf.ByteString;
-import io.quorate.ledger.ballots.Origins;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.ballots.Origins;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
@@ -23,7 +23,14 @@ public record Instance(String id, PublicKey key, Height height, TransactionId tr
     }
 
     public void store(Store store) {
-        store.put(QuorumTables.INSTANCES, id, QuorumProto.Instance.newBuilder().setId(id).setAccount(ByteString.copyFrom(key.toBytes())).setRegistered(Origins.of(height, transaction)).build());
+        store.put(
+                QuorumTables.INSTANCES,
+                id,
+                QuorumProto.Instance.newBuilder()
+                        .setId(id)
+                        .setAccount(ByteString.copyFrom(key.toBytes()))
+                        .setRegistered(Origins.of(height, transaction))
+                        .build());
     }
 
     /**
@@ -36,6 +43,10 @@ public record Instance(String id, PublicKey key, Height height, TransactionId tr
     }
 
     private static Instance of(QuorumProto.Instance stored) {
-        return new Instance(stored.getId(), PublicKey.of(stored.getAccount().toByteArray()), Origins.height(stored.getRegistered()), Origins.transaction(stored.getRegistered()));
+        return new Instance(
+                stored.getId(),
+                PublicKey.of(stored.getAccount().toByteArray()),
+                Origins.height(stored.getRegistered()),
+                Origins.transaction(stored.getRegistered()));
     }
 }

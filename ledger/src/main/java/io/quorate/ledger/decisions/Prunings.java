@@ -1,9 +1,5 @@
 package io.quorate.ledger.decisions;
 
-import java.util.List;
-import java.util.Map;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.chain.module.WriteContext;
 import static io.quorate.ledger.decisions.QuorumTables.BALLOTS;
 import static io.quorate.ledger.decisions.QuorumTables.ELECTORATES;
 import static io.quorate.ledger.decisions.QuorumTables.ELECTORS;
@@ -11,6 +7,10 @@ import static io.quorate.ledger.decisions.QuorumTables.GROUPS;
 import static io.quorate.ledger.decisions.QuorumTables.PRUNINGS;
 import static io.quorate.ledger.decisions.QuorumTables.TALLIES;
 
+import io.quorate.chain.module.WriteContext;
+import io.quorate.ledger.proto.QuorumProto;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Deletes the votes of pruned decisions. Pruning puts a decision into a queue, and deletes from the front
@@ -19,7 +19,6 @@ import static io.quorate.ledger.decisions.QuorumTables.TALLIES;
  * @param reserved the work at which deletion stops. A step takes less than 1,000,000 units
  */
 public record Prunings(WriteContext context, Released released, long reserved) {
-
 
     /** Called for dropped entries, to release their charges. */
     public interface Released {
@@ -31,7 +30,13 @@ public record Prunings(WriteContext context, Released released, long reserved) {
     /** Marks a closed decision as pruned and queues its votes for deletion. */
     public void prune(Decision decision) {
         new DecisionWriter(context).save(decision.withoutVotes());
-        context.put(PRUNINGS, Decisions.queueKey(context.height().number(), decision), QuorumProto.Pruning.newBuilder().setTopic(decision.topic()).setNextVoter(decision.lastVoter()).build());
+        context.put(
+                PRUNINGS,
+                Decisions.queueKey(context.height().number(), decision),
+                QuorumProto.Pruning.newBuilder()
+                        .setTopic(decision.topic())
+                        .setNextVoter(decision.lastVoter())
+                        .build());
         advance();
     }
 
@@ -55,7 +60,8 @@ public record Prunings(WriteContext context, Released released, long reserved) {
     /** Returns whether all are dropped. */
     private boolean dropBallots(Decision decision, QuorumProto.Pruning.Builder progress) {
         while (!progress.getNextVoter().isEmpty() && hasWork()) {
-            QuorumProto.Ballot ballot = Decisions.ballot(context, decision, progress.getNextVoter()).orElseThrow();
+            QuorumProto.Ballot ballot =
+                    Decisions.ballot(context, decision, progress.getNextVoter()).orElseThrow();
             context.delete(BALLOTS, Decisions.key(decision, ballot.getInstance()));
             context.delete(TALLIES, Decisions.tallyKey(decision, ballot.getValue()));
             released.ballot(decision, ballot);

@@ -2,11 +2,10 @@ package io.quorate.ledger.decisions;
 
 import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Encoding;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import java.util.List;
+import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.proto.QuorumProto;
 import java.util.Optional;
 
 /**
@@ -22,7 +21,6 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
 
     /** Maximum total weight of an electorate: 2^62, so that no sum of weights overflows. */
     public static final long MAX_WEIGHT = 1L << 62;
-
 
     public Rules {
         if (electors.groups().isPresent() != (quorum == QuorumKind.GROUPS)) {
@@ -127,21 +125,36 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
                 && ballot.equals(asked.ballot());
     }
 
-
-
-
     QuorumProto.Decision.Rules toProto() {
-        QuorumProto.Decision.Rules.Builder out = QuorumProto.Decision.Rules.newBuilder().setTotalInstances(electors.size()).setTotalWeight(electors.weight()).setQuorum(quorum.toProto()).setWeighting(weighting.toProto()).setBallot(ballot.toProto());
+        QuorumProto.Decision.Rules.Builder out = QuorumProto.Decision.Rules.newBuilder()
+                .setTotalInstances(electors.size())
+                .setTotalWeight(electors.weight())
+                .setQuorum(quorum.toProto())
+                .setWeighting(weighting.toProto())
+                .setBallot(ballot.toProto());
         electors.list().ifPresent(hash -> out.setElectorateHash(ByteString.copyFrom(hash.toBytes())));
-        electors.groups().ifPresent(groups -> out.setGroups(groups.count()).setRequiredGroups(groups.required()).setPerGroup(groups.perGroup()));
+        electors.groups()
+                .ifPresent(groups -> out.setGroups(groups.count())
+                        .setRequiredGroups(groups.required())
+                        .setPerGroup(groups.perGroup()));
         return out.build();
     }
 
     static Rules of(QuorumProto.Decision.Rules stored) {
-        Electors electors = new Electors(stored.getTotalInstances(), stored.getTotalWeight(),
-                stored.hasElectorateHash() ? Optional.of(Hash.of(stored.getElectorateHash().toByteArray())) : Optional.empty(),
-                stored.getGroups() > 0 ? Optional.of(new Groups(stored.getGroups(), stored.getRequiredGroups(), stored.getPerGroup())) : Optional.empty());
-        return new Rules(electors, QuorumKind.of(stored.getQuorum()), Weighting.of(stored.getWeighting()), BallotRule.of(stored.getBallot()));
+        Electors electors = new Electors(
+                stored.getTotalInstances(),
+                stored.getTotalWeight(),
+                stored.hasElectorateHash()
+                        ? Optional.of(Hash.of(stored.getElectorateHash().toByteArray()))
+                        : Optional.empty(),
+                stored.getGroups() > 0
+                        ? Optional.of(new Groups(stored.getGroups(), stored.getRequiredGroups(), stored.getPerGroup()))
+                        : Optional.empty());
+        return new Rules(
+                electors,
+                QuorumKind.of(stored.getQuorum()),
+                Weighting.of(stored.getWeighting()),
+                BallotRule.of(stored.getBallot()));
     }
 
     private static Hash hashOf(Electorate electorate) {

@@ -1,11 +1,11 @@
 package io.quorate.ledger.quorum;
 
-import io.quorate.ledger.decisions.Decision;
-import io.quorate.ledger.decisions.DecisionWriter;
-import java.util.Optional;
 import io.quorate.chain.module.WriteContext;
+import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decision.Closing;
 import io.quorate.ledger.decisions.Decision.Status;
+import io.quorate.ledger.decisions.DecisionWriter;
+import java.util.Optional;
 
 /** Closes decisions: stores the result, releases the opener's charge and emits the event. */
 record DecisionEnd(WriteContext context) {
@@ -30,7 +30,8 @@ record DecisionEnd(WriteContext context) {
     }
 
     private Decision close(Decision open, Status status, boolean uncharged) {
-        Decision closed = new DecisionWriter(context).close(open, new Closing(status, context.height(), context.time()));
+        Decision closed =
+                new DecisionWriter(context).close(open, new Closing(status, context.height(), context.time()));
         if (!uncharged) {
             Quotas.release(context, closed.opening().opener(), 1, 0);
         }

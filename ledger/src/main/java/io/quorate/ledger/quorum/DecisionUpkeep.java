@@ -1,13 +1,13 @@
 package io.quorate.ledger.quorum;
 
-import io.quorate.ledger.decisions.DecisionWriter;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.WriteContext;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Prunings;
 import io.quorate.ledger.decisions.Instance;
+import io.quorate.ledger.decisions.Prunings;
+import io.quorate.ledger.proto.QuorumProto;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,10 +50,13 @@ record DecisionUpkeep(WriteContext context) implements Prunings.Released {
     @Override
     public void ballot(Decision decision, QuorumProto.Ballot ballot) {
         long value = Charges.ofValue(ballot.getValue());
-        long charged = ballot.hasCommitted() ? Charges.ofCommitment(ballot.getInstance()) + value : Charges.of(ballot.getInstance(), ballot.getValue());
+        long charged = ballot.hasCommitted()
+                ? Charges.ofCommitment(ballot.getInstance()) + value
+                : Charges.of(ballot.getInstance(), ballot.getValue());
         long keptAsResult = decision.count().isLedBy(ballot.getNumber()) ? value : 0;
         // The owner of an instance never changes, so it is the sender that was charged.
-        PublicKey owner = Instance.find(context, ballot.getInstance()).orElseThrow().key();
+        PublicKey owner =
+                Instance.find(context, ballot.getInstance()).orElseThrow().key();
         Quotas.release(context, owner, 0, charged - keptAsResult);
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.decisions.Instance;
+import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import java.util.Optional;
 
 /** Executes RegisterInstance. See ledger.md, Transactions. */
@@ -33,7 +33,6 @@ final class InstanceRules {
 
     /** The instance of an id, which must be registered. */
     static Instance registered(CallContext context, String id) {
-        return Instance.find(context, id)
-                .orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(id));
+        return Instance.find(context, id).orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(id));
     }
 }

@@ -1,24 +1,24 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.ledger.decisions.DecisionWriter;
-import java.time.Duration;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.RejectedException;
-import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
-import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Opening;
-import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Instance;
+import io.quorate.ledger.decisions.Opening;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
+import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.protocol.types.BlockTime;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +93,12 @@ final class OpeningRules {
                 context.transactionId());
         Quotas.updateTotals(context, totals -> totals.setDecisions(opening.number() + 1));
         Decision decision = new DecisionWriter(context).open(topic, rules, electors, opening);
-        QuorumEvents.emit(context, QuorumEvents.DECISION_OPENED, decision, "opener", context.sender().toHex());
+        QuorumEvents.emit(
+                context,
+                QuorumEvents.DECISION_OPENED,
+                decision,
+                "opener",
+                context.sender().toHex());
         return decision;
     }
 
@@ -106,10 +111,10 @@ final class OpeningRules {
         if (decision.pruned()) {
             throw QuorumFailures.ALREADY_PRUNED.reject();
         }
-        Duration retention = Duration.ofMillis(context.settings(QuorumProto.Settings.class).getRetentionMillis());
+        Duration retention =
+                Duration.ofMillis(context.settings(QuorumProto.Settings.class).getRetentionMillis());
         BlockTime now = context.time();
-        Optional<BlockTime> from = decision.closedFrom(now)
-                .map(closed -> closed.plus(retention));
+        Optional<BlockTime> from = decision.closedFrom(now).map(closed -> closed.plus(retention));
         if (from.isEmpty()) {
             throw QuorumFailures.DECISION_STILL_OPEN.reject();
         }

@@ -1,9 +1,10 @@
 package io.quorate.ledger.quorum;
 
+import io.quorate.chain.module.WriteContext;
 import io.quorate.ledger.decisions.Decision;
 import java.util.Map;
 import java.util.TreeMap;
-import io.quorate.chain.module.WriteContext;
+
 /** The events of the module, by the names that subscribers see. */
 public final class QuorumEvents {
     /** Event: a decision was opened. Fields: {@code decision}, {@code opener}, {@code quorum}, {@code voteCount}. */
@@ -35,7 +36,6 @@ public final class QuorumEvents {
 
     /** Event: the votes of a decision were dropped. Fields: {@code decision}, {@code voteCount}, {@code quorum}. */
     public static final String DECISION_PRUNED = "quorum.decision.pruned";
-
 
     private QuorumEvents() {}
 

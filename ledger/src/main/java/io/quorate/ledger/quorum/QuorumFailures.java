@@ -1,46 +1,71 @@
 package io.quorate.ledger.quorum;
 
-import java.util.ArrayList;
 import io.quorate.chain.module.FailureReason;
+import java.util.ArrayList;
 import java.util.List;
+
 /** The failures of the module "quorum". If several apply, the result has the first. */
 public final class QuorumFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
     public static final FailureReason NOT_REGISTERED = reason("NOT_REGISTERED", 0, "instance {} is not registered");
-    public static final FailureReason NOT_INSTANCE_OWNER = reason("NOT_OWNER", 0, "instance {} is registered by another key");
+    public static final FailureReason NOT_INSTANCE_OWNER =
+            reason("NOT_OWNER", 0, "instance {} is registered by another key");
     public static final FailureReason NOT_OPENER = reason("NOT_OWNER", 1, "the decision was opened by another sender");
-    public static final FailureReason INSTANCE_TAKEN = reason("INSTANCE_TAKEN", 0, "instance {} is registered by another key");
-    public static final FailureReason INVALID_TOTAL = reason("INVALID_TOTAL", 0, "totalInstances is from 1 to 1000, not {}");
-    public static final FailureReason NO_SUCH_DECISION = reason("NO_SUCH_DECISION", 0, "there is no decision on this topic");
-    public static final FailureReason OTHER_RULES = reason("RULES_MISMATCH", 0, "there is a decision on this topic already, with other rules");
+    public static final FailureReason INSTANCE_TAKEN =
+            reason("INSTANCE_TAKEN", 0, "instance {} is registered by another key");
+    public static final FailureReason INVALID_TOTAL =
+            reason("INVALID_TOTAL", 0, "totalInstances is from 1 to 1000, not {}");
+    public static final FailureReason NO_SUCH_DECISION =
+            reason("NO_SUCH_DECISION", 0, "there is no decision on this topic");
+    public static final FailureReason OTHER_RULES =
+            reason("RULES_MISMATCH", 0, "there is a decision on this topic already, with other rules");
     public static final FailureReason OTHER_TOTAL = reason("RULES_MISMATCH", 1, "totalInstances was fixed at {}");
-    public static final FailureReason BALLOT_IS_SECRET = reason("RULES_MISMATCH", 2, "the ballot is secret: commit first, and reveal later");
+    public static final FailureReason BALLOT_IS_SECRET =
+            reason("RULES_MISMATCH", 2, "the ballot is secret: commit first, and reveal later");
     public static final FailureReason BALLOT_IS_OPEN = reason("RULES_MISMATCH", 3, "the ballot is open: cast the vote");
-    public static final FailureReason TOPIC_CLOSED = reason("DECISION_CLOSED", 0, "there was a decision on this topic, and it is closed");
-    public static final FailureReason DECISION_CLOSED = reason("DECISION_CLOSED", 1, "the decision is closed and takes no more votes");
-    public static final FailureReason ALREADY_OPENED = reason("ALREADY_OPENED", 0, "there is such a decision on this topic already");
+    public static final FailureReason TOPIC_CLOSED =
+            reason("DECISION_CLOSED", 0, "there was a decision on this topic, and it is closed");
+    public static final FailureReason DECISION_CLOSED =
+            reason("DECISION_CLOSED", 1, "the decision is closed and takes no more votes");
+    public static final FailureReason ALREADY_OPENED =
+            reason("ALREADY_OPENED", 0, "there is such a decision on this topic already");
     public static final FailureReason ALREADY_PRUNED = reason("ALREADY_PRUNED", 0, "the decision was already pruned");
-    public static final FailureReason DEADLINE_PASSED = reason("DEADLINE_PASSED", 0, "the first deadline is not after the time of the block");
+    public static final FailureReason DEADLINE_PASSED =
+            reason("DEADLINE_PASSED", 0, "the first deadline is not after the time of the block");
     public static final FailureReason DECISION_STILL_OPEN = reason("TOO_EARLY", 0, "the decision is not closed yet");
     public static final FailureReason VOTES_RETAINED = reason("TOO_EARLY", 1, "the votes are kept until block time {}");
-    public static final FailureReason REVEAL_TOO_EARLY = reason("TOO_EARLY", 2, "votes are revealed from the deadline of commits on");
+    public static final FailureReason REVEAL_TOO_EARLY =
+            reason("TOO_EARLY", 2, "votes are revealed from the deadline of commits on");
     public static final FailureReason TOO_LATE = reason("TOO_LATE", 0, "the deadline of commits has passed");
     public static final FailureReason NO_WEIGHT = reason("NO_WEIGHT", 0, "the listed instances have no weight");
-    public static final FailureReason WEIGHT_LIMIT = reason("WEIGHT_LIMIT", 0, "the instances listed weigh more than 2^62 together: an account counts once for each of its instances");
-    public static final FailureReason NOT_IN_ELECTORATE = reason("NOT_IN_ELECTORATE", 0, "instance {} is not on the decision's list of electors");
+    public static final FailureReason WEIGHT_LIMIT = reason(
+            "WEIGHT_LIMIT",
+            0,
+            "the instances listed weigh more than 2^62 together: an account counts once for each of its instances");
+    public static final FailureReason NOT_IN_ELECTORATE =
+            reason("NOT_IN_ELECTORATE", 0, "instance {} is not on the decision's list of electors");
     public static final FailureReason NO_COMMITMENT = reason("NO_COMMITMENT", 0, "instance {} has made no commitment");
-    public static final FailureReason ALREADY_VOTED = reason("ALREADY_VOTED", 0, "instance {} has voted on this decision");
-    public static final FailureReason ALREADY_COMMITTED = reason("ALREADY_VOTED", 1, "instance {} has already made a commitment");
-    public static final FailureReason ALREADY_REVEALED = reason("ALREADY_VOTED", 2, "instance {} has revealed its vote already");
-    public static final FailureReason ELECTORATE_FULL = reason("ELECTORATE_FULL", 0, "all {} commitments have been made");
-    public static final FailureReason INVALID_REVEAL = reason("INVALID_REVEAL", 0, "the value and the nonce do not match the commitment of instance {}");
-    public static final FailureReason TOO_MANY_INSTANCES = reason("TOO_MANY_INSTANCES", 0, "a sender may hold at most {} instances");
-    public static final FailureReason TOO_MANY_OPEN_DECISIONS = reason("TOO_MANY_OPEN_DECISIONS", 0, "a sender may hold at most {} open decisions");
-    public static final FailureReason STATE_QUOTA_EXCEEDED = reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
+    public static final FailureReason ALREADY_VOTED =
+            reason("ALREADY_VOTED", 0, "instance {} has voted on this decision");
+    public static final FailureReason ALREADY_COMMITTED =
+            reason("ALREADY_VOTED", 1, "instance {} has already made a commitment");
+    public static final FailureReason ALREADY_REVEALED =
+            reason("ALREADY_VOTED", 2, "instance {} has revealed its vote already");
+    public static final FailureReason ELECTORATE_FULL =
+            reason("ELECTORATE_FULL", 0, "all {} commitments have been made");
+    public static final FailureReason INVALID_REVEAL =
+            reason("INVALID_REVEAL", 0, "the value and the nonce do not match the commitment of instance {}");
+    public static final FailureReason TOO_MANY_INSTANCES =
+            reason("TOO_MANY_INSTANCES", 0, "a sender may hold at most {} instances");
+    public static final FailureReason TOO_MANY_OPEN_DECISIONS =
+            reason("TOO_MANY_OPEN_DECISIONS", 0, "a sender may hold at most {} open decisions");
+    public static final FailureReason STATE_QUOTA_EXCEEDED =
+            reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
 
     /** At admission only; it is no rule for blocks. */
-    public static final FailureReason TOO_MANY_REVEALS = reason("TOO_MANY_REVEALS", 0, "it reveals votes on {} decisions, at most {} go into one transaction");
+    public static final FailureReason TOO_MANY_REVEALS =
+            reason("TOO_MANY_REVEALS", 0, "it reveals votes on {} decisions, at most {} go into one transaction");
 
     private QuorumFailures() {}
 

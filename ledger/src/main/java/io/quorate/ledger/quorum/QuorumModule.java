@@ -1,23 +1,23 @@
 package io.quorate.ledger.quorum;
 
-import io.quorate.protocol.types.BlockTime;
+import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.ledger.decisions.Decision;
-import java.time.Duration;
-import java.util.List;
-import com.google.protobuf.Message;
 import io.quorate.chain.module.ModuleSchema;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.WriteContext;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.proto.QuorumProto.Call;
 import io.quorate.ledger.proto.QuorumProto.Query;
 import io.quorate.ledger.proto.QuorumProto.Result;
 import io.quorate.ledger.proto.QuorumProto.Settings;
+import io.quorate.protocol.types.BlockTime;
+import java.time.Duration;
+import java.util.List;
 
 /** Decisions: instances vote on topics, by open or secret ballot. See ledger.md, Decisions. */
 public final class QuorumModule implements ChainModule<Settings, Call, Result, Query> {
@@ -25,9 +25,20 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
 
     private static final Duration MAX_RETENTION = Duration.ofDays(36_500);
 
-    private static final Settings DEFAULTS = Settings.newBuilder().setMaxInstances(10_000).setMaxOpenDecisions(100_000).setMaxBytes(1L << 30).setRetentionMillis(Duration.ofDays(7).toMillis()).build();
+    private static final Settings DEFAULTS = Settings.newBuilder()
+            .setMaxInstances(10_000)
+            .setMaxOpenDecisions(100_000)
+            .setMaxBytes(1L << 30)
+            .setRetentionMillis(Duration.ofDays(7).toMillis())
+            .build();
 
-    public static final ModuleSchema<Settings, Call, Result, Query> SCHEMA = ModuleSchema.of(NAME, 1, DEFAULTS, Call.getDefaultInstance(), Result.getDefaultInstance(), Query.getDefaultInstance())
+    public static final ModuleSchema<Settings, Call, Result, Query> SCHEMA = ModuleSchema.of(
+                    NAME,
+                    1,
+                    DEFAULTS,
+                    Call.getDefaultInstance(),
+                    Result.getDefaultInstance(),
+                    Query.getDefaultInstance())
             .withTables(QuorumTables.all())
             .withFailures(QuorumFailures.all());
 
@@ -54,7 +65,14 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
 
     @Override
     public void admit(StateReader state, BlockTime time, List<Call> calls) {
-        SecretBallotRules.admitReveals(state, time, calls.stream().filter(Call::hasReveal).map(call -> call.getReveal().getDecision()).distinct().toList());
+        SecretBallotRules.admitReveals(
+                state,
+                time,
+                calls.stream()
+                        .filter(Call::hasReveal)
+                        .map(call -> call.getReveal().getDecision())
+                        .distinct()
+                        .toList());
     }
 
     @Override
@@ -86,13 +104,17 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     public Message query(ReadContext context, Query request) {
         return switch (request.getKindCase()) {
             case DECISION -> describe(OpeningRules.decision(context, request.getDecision()), context.time());
-            case INSTANCE -> context.get(QuorumTables.INSTANCES, request.getInstance()).orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(request.getInstance()));
+            case INSTANCE ->
+                context.get(QuorumTables.INSTANCES, request.getInstance())
+                        .orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(request.getInstance()));
             case KIND_NOT_SET -> throw new IllegalArgumentException("name a decision or an instance");
         };
     }
 
     private static Message describe(Decision decision, BlockTime now) {
-        QuorumProto.DecisionState.Builder state = QuorumProto.DecisionState.newBuilder().setStatus(QuorumProto.Status.valueOf(decision.status(now).name())).setDecision(decision.toProto());
+        QuorumProto.DecisionState.Builder state = QuorumProto.DecisionState.newBuilder()
+                .setStatus(QuorumProto.Status.valueOf(decision.status(now).name()))
+                .setDecision(decision.toProto());
         decision.result(now).ifPresent(state::setResult);
         return state.build();
     }

@@ -1,14 +1,15 @@
 package io.quorate.ledger.quorum;
 
 import com.google.protobuf.ByteString;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.ledger.ballots.Commitment;
-import io.quorate.ledger.decisions.DecisionRules;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.Operation;
-import java.util.Optional;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
+
 /** The calls of the module "quorum" as records. The constructors check the format, and throw {@link IllegalArgumentException}. */
 public sealed interface QuorumOperation extends Operation {
     /** Maximum length of an instance id. */
@@ -87,7 +88,6 @@ public sealed interface QuorumOperation extends Operation {
         }
     }
 
-
     @Override
     default String module() {
         return QuorumModule.NAME;
@@ -99,14 +99,24 @@ public sealed interface QuorumOperation extends Operation {
         if (this instanceof RegisterInstance register) {
             call.getRegisterBuilder().setInstanceId(register.instanceId());
         } else if (this instanceof CastVote vote) {
-            call.getVoteBuilder().setInstanceId(vote.instanceId()).setDecision(vote.decision()).setValue(vote.value());
+            call.getVoteBuilder()
+                    .setInstanceId(vote.instanceId())
+                    .setDecision(vote.decision())
+                    .setValue(vote.value());
             vote.totalInstances().ifPresent(call.getVoteBuilder()::setTotalInstances);
         } else if (this instanceof OpenDecision open) {
             call.setOpen(open.rules().toProto(open.decision()));
         } else if (this instanceof CommitBallot commit) {
-            call.getCommitBuilder().setInstanceId(commit.instanceId()).setDecision(commit.decision()).setCommitment(ByteString.copyFrom(commit.commitment().toBytes()));
+            call.getCommitBuilder()
+                    .setInstanceId(commit.instanceId())
+                    .setDecision(commit.decision())
+                    .setCommitment(ByteString.copyFrom(commit.commitment().toBytes()));
         } else if (this instanceof RevealBallot reveal) {
-            call.getRevealBuilder().setInstanceId(reveal.instanceId()).setDecision(reveal.decision()).setValue(reveal.value()).setNonce(ByteString.copyFrom(reveal.nonce().toBytes()));
+            call.getRevealBuilder()
+                    .setInstanceId(reveal.instanceId())
+                    .setDecision(reveal.decision())
+                    .setValue(reveal.value())
+                    .setNonce(ByteString.copyFrom(reveal.nonce().toBytes()));
         } else if (this instanceof PruneDecision prune) {
             call.getPruneBuilder().setDecision(prune.decision());
         }
@@ -124,10 +134,24 @@ public sealed interface QuorumOperation extends Operation {
         QuorumProto.Reveal reveal = call.getReveal();
         return switch (call.getKindCase()) {
             case REGISTER -> new RegisterInstance(call.getRegister().getInstanceId());
-            case VOTE -> new CastVote(vote.getInstanceId(), vote.getDecision(), vote.getValue(), vote.hasTotalInstances() ? Optional.of(vote.getTotalInstances()) : Optional.empty());
+            case VOTE ->
+                new CastVote(
+                        vote.getInstanceId(),
+                        vote.getDecision(),
+                        vote.getValue(),
+                        vote.hasTotalInstances() ? Optional.of(vote.getTotalInstances()) : Optional.empty());
             case OPEN -> new OpenDecision(call.getOpen().getDecision(), DecisionRules.of(call.getOpen()));
-            case COMMIT -> new CommitBallot(commit.getInstanceId(), commit.getDecision(), Hash.of(commit.getCommitment().toByteArray()));
-            case REVEAL -> new RevealBallot(reveal.getInstanceId(), reveal.getDecision(), reveal.getValue(), Bytes.of(reveal.getNonce().toByteArray()));
+            case COMMIT ->
+                new CommitBallot(
+                        commit.getInstanceId(),
+                        commit.getDecision(),
+                        Hash.of(commit.getCommitment().toByteArray()));
+            case REVEAL ->
+                new RevealBallot(
+                        reveal.getInstanceId(),
+                        reveal.getDecision(),
+                        reveal.getValue(),
+                        Bytes.of(reveal.getNonce().toByteArray()));
             case PRUNE -> new PruneDecision(call.getPrune().getDecision());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };

@@ -1,11 +1,12 @@
 package io.quorate.ledger.quorum;
 
 import com.google.protobuf.ByteString;
-import io.quorate.ledger.decisions.Decision;
-import java.util.Optional;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.Result;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.proto.QuorumProto;
+import java.util.Optional;
+
 /** The results of the module "quorum" as records. */
 public sealed interface QuorumResult extends Result {
     /**
@@ -54,7 +55,6 @@ public sealed interface QuorumResult extends Result {
     /** The votes of the decision were dropped. */
     record Pruned(String decision) implements QuorumResult {}
 
-
     @Override
     default String module() {
         return QuorumModule.NAME;
@@ -64,12 +64,22 @@ public sealed interface QuorumResult extends Result {
     default QuorumProto.Result message() {
         QuorumProto.Result.Builder result = QuorumProto.Result.newBuilder();
         if (this instanceof Registered registered) {
-            result.getRegisteredBuilder().setInstanceId(registered.instanceId()).setAccount(ByteString.copyFrom(registered.publicKey().toBytes())).setCreated(registered.created());
+            result.getRegisteredBuilder()
+                    .setInstanceId(registered.instanceId())
+                    .setAccount(ByteString.copyFrom(registered.publicKey().toBytes()))
+                    .setCreated(registered.created());
         } else if (this instanceof Voted voted) {
-            result.getVotedBuilder().setDecision(voted.decision()).setVoteCount(voted.voteCount()).setQuorum(voted.quorum()).setStatus(QuorumProto.Status.valueOf(voted.status().name()));
+            result.getVotedBuilder()
+                    .setDecision(voted.decision())
+                    .setVoteCount(voted.voteCount())
+                    .setQuorum(voted.quorum())
+                    .setStatus(QuorumProto.Status.valueOf(voted.status().name()));
             voted.finalDecision().ifPresent(result.getVotedBuilder()::setResult);
         } else if (this instanceof Opened opened) {
-            result.getOpenedBuilder().setDecision(opened.decision()).setTotalInstances(opened.totalInstances()).setQuorum(opened.quorum());
+            result.getOpenedBuilder()
+                    .setDecision(opened.decision())
+                    .setTotalInstances(opened.totalInstances())
+                    .setQuorum(opened.quorum());
         } else if (this instanceof Committed committed) {
             result.getCommittedBuilder().setDecision(committed.decision()).setCommitCount(committed.commitCount());
         } else if (this instanceof Pruned pruned) {
@@ -90,8 +100,18 @@ public sealed interface QuorumResult extends Result {
         QuorumProto.Result.Opened opened = result.getOpened();
         QuorumProto.Result.Committed committed = result.getCommitted();
         return switch (result.getKindCase()) {
-            case REGISTERED -> new Registered(registered.getInstanceId(), PublicKey.of(registered.getAccount().toByteArray()), registered.getCreated());
-            case VOTED -> new Voted(voted.getDecision(), voted.getVoteCount(), voted.getQuorum(), Decision.Status.valueOf(voted.getStatus().name()), voted.hasResult() ? Optional.of(voted.getResult()) : Optional.empty());
+            case REGISTERED ->
+                new Registered(
+                        registered.getInstanceId(),
+                        PublicKey.of(registered.getAccount().toByteArray()),
+                        registered.getCreated());
+            case VOTED ->
+                new Voted(
+                        voted.getDecision(),
+                        voted.getVoteCount(),
+                        voted.getQuorum(),
+                        Decision.Status.valueOf(voted.getStatus().name()),
+                        voted.hasResult() ? Optional.of(voted.getResult()) : Optional.empty());
             case OPENED -> new Opened(opened.getDecision(), opened.getTotalInstances(), opened.getQuorum());
             case COMMITTED -> new Committed(committed.getDecision(), committed.getCommitCount());
             case PRUNED -> new Pruned(result.getPruned());

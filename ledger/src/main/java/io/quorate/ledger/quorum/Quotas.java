@@ -1,11 +1,12 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.chain.module.Store;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.ledger.proto.QuorumProto;
 import java.util.function.UnaryOperator;
+
 /** Counts what each sender holds against its quotas, and the totals. See ledger.md, Decisions. */
 final class Quotas {
     private Quotas() {}
@@ -34,10 +35,15 @@ final class Quotas {
         store.put(QuorumTables.TOTALS, "", change.apply(before.toBuilder()).build());
     }
 
-    private static QuorumProto.Usage add(Store store, PublicKey account, long instances, long openDecisions, long bytes) {
+    private static QuorumProto.Usage add(
+            Store store, PublicKey account, long instances, long openDecisions, long bytes) {
         String key = account.toHex();
         QuorumProto.Usage before = store.getOrDefault(QuorumTables.USAGE, key);
-        QuorumProto.Usage after = QuorumProto.Usage.newBuilder().setInstances(before.getInstances() + instances).setOpenDecisions(before.getOpenDecisions() + openDecisions).setBytes(before.getBytes() + bytes).build();
+        QuorumProto.Usage after = QuorumProto.Usage.newBuilder()
+                .setInstances(before.getInstances() + instances)
+                .setOpenDecisions(before.getOpenDecisions() + openDecisions)
+                .setBytes(before.getBytes() + bytes)
+                .build();
         store.put(QuorumTables.USAGE, key, after);
         return after;
     }

@@ -1,21 +1,20 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.ledger.decisions.DecisionWriter;
-import io.quorate.ledger.decisions.Elector;
-import io.quorate.crypto.hash.Hash;
-import java.util.List;
-import io.quorate.ledger.ballots.Origins;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.StateReader;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.ballots.Commitment;
-import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
-import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
+import io.quorate.ledger.ballots.Origins;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decision.Status;
+import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Decisions;
+import io.quorate.ledger.decisions.Elector;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
+import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
 import io.quorate.protocol.types.BlockTime;
-import java.util.Optional;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**

@@ -8,16 +8,12 @@ import io.quorate.chain.module.Identifiers;
  */
 final class Texts {
 
-
     private Texts() {}
 
     // ledger.md, Transactions: an instance id is 1-64 of [A-Za-z0-9._-]
     static String instanceId(String id) {
         return Identifiers.require("an instance id", id);
     }
-
-
-
 
     // ledger.md, Decisions: a topic is 1-128 characters
     static String topic(String topic) {
@@ -38,7 +34,6 @@ final class Texts {
         }
         return value;
     }
-
 
     private static boolean hasControls(String text) {
         for (int at = 0; at < text.length(); at++) {

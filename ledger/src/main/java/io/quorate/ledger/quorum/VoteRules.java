@@ -1,14 +1,14 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import io.quorate.ledger.decisions.DecisionWriter;
-import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.ballots.Origins;
-import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Decisions;
+import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import java.util.Optional;
 
 /**
@@ -25,12 +25,14 @@ final class VoteRules {
         // ledger.md, Transactions: a first vote opens a decision with the defaults
         Decision decision = known.orElseGet(
                 () -> OpeningRules.open(context, vote.decision(), DecisionRules.ofFirst(totalOf(vote))));
-        Decision counted = new DecisionWriter(context).cast(decision, elector(context, decision, vote.instanceId()), vote.value(), Origins.of(context));
+        Decision counted = new DecisionWriter(context)
+                .cast(decision, elector(context, decision, vote.instanceId()), vote.value(), Origins.of(context));
         return counted(context, counted, vote.instanceId(), vote.value(), known.isEmpty() && opensAndCloses(vote));
     }
 
     /** Emits the event of a counted vote and closes the decision if the vote settles it. */
-    static QuorumResult counted(CallContext context, Decision counted, String instance, String value, boolean uncharged) {
+    static QuorumResult counted(
+            CallContext context, Decision counted, String instance, String value, boolean uncharged) {
         QuorumEvents.emit(context, QuorumEvents.VOTE_CAST, counted, "instanceId", instance, "value", value);
         Decision after = new DecisionEnd(context).settle(counted, uncharged);
         return new QuorumResult.Voted(
@@ -66,8 +68,8 @@ final class VoteRules {
     }
 
     static boolean hasVoted(CallContext context, Decision decision, String instance) {
-return Decisions.ballot(context, decision, instance).isPresent();
-}
+        return Decisions.ballot(context, decision, instance).isPresent();
+    }
 
     static void checkTakesVotes(CallContext context, Decision decision) {
         if (decision.status(context.time()).isClosed()) {
@@ -77,7 +79,8 @@ return Decisions.ballot(context, decision, instance).isPresent();
 
     /** The instance as an elector, which it must be. */
     static Elector elector(CallContext context, Decision decision, String instance) {
-        return Decisions.elector(context, decision, instance).orElseThrow(() -> QuorumFailures.NOT_IN_ELECTORATE.reject(instance));
+        return Decisions.elector(context, decision, instance)
+                .orElseThrow(() -> QuorumFailures.NOT_IN_ELECTORATE.reject(instance));
     }
 
     private static void charge(CallContext context, CastVote vote, boolean opens) {

@@ -1,13 +1,14 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
-import java.util.List;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.proto.QuorumProto;
-import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.proto.QuorumProto;
+import java.util.List;
+
 /** The weights of votes. See ledger.md, Decisions. */
 final class VotingWeights {
     private static final int MAX_WEIGHTS = 10_000;
@@ -50,6 +51,8 @@ final class VotingWeights {
     }
 
     private static long granted(StateReader state, PublicKey account) {
-        return state.get(QuorumTables.WEIGHTS, account.toHex()).map(QuorumProto.Weight::getWeight).orElse(1L);
+        return state.get(QuorumTables.WEIGHTS, account.toHex())
+                .map(QuorumProto.Weight::getWeight)
+                .orElse(1L);
     }
 }

@@ -1,18 +1,22 @@
 package io.quorate.ledger.values;
 
-import java.util.ArrayList;
 import io.quorate.chain.module.FailureReason;
+import java.util.ArrayList;
 import java.util.List;
+
 /** The failures of the module "kv". If several apply, the result has the first. */
 public final class KvFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
-    public static final FailureReason NOT_KEY_OWNER = reason("NOT_OWNER", 0, "the key belongs to the sender that first wrote it");
+    public static final FailureReason NOT_KEY_OWNER =
+            reason("NOT_OWNER", 0, "the key belongs to the sender that first wrote it");
     public static final FailureReason NO_SUCH_KEY = reason("NO_SUCH_KEY", 0, "the key has no value");
-    public static final FailureReason OTHER_VALUE = reason("VALUE_MISMATCH", 0, "the key has another value than expected");
+    public static final FailureReason OTHER_VALUE =
+            reason("VALUE_MISMATCH", 0, "the key has another value than expected");
     public static final FailureReason VALUE_ABSENT = reason("VALUE_MISMATCH", 1, "the key has no value");
     public static final FailureReason TOO_MANY_KEYS = reason("TOO_MANY_KEYS", 0, "a sender may hold at most {} keys");
-    public static final FailureReason STATE_QUOTA_EXCEEDED = reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
+    public static final FailureReason STATE_QUOTA_EXCEEDED =
+            reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
 
     private KvFailures() {}
 

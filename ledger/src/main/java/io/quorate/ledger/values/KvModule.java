@@ -1,15 +1,14 @@
 package io.quorate.ledger.values;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
-import io.quorate.ledger.proto.KvProto;
-import com.google.protobuf.Message;
 import io.quorate.chain.module.ModuleSchema;
-import java.util.Optional;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
 import io.quorate.chain.module.Table;
+import io.quorate.ledger.proto.KvProto;
 import io.quorate.ledger.proto.KvProto.Call;
 import io.quorate.ledger.proto.KvProto.Entry;
 import io.quorate.ledger.proto.KvProto.Query;
@@ -17,6 +16,7 @@ import io.quorate.ledger.proto.KvProto.Result;
 import io.quorate.ledger.proto.KvProto.Settings;
 import io.quorate.ledger.proto.KvProto.Totals;
 import io.quorate.ledger.proto.KvProto.Usage;
+import java.util.Optional;
 
 /** The key-value store. See ledger.md, Transactions. */
 public final class KvModule implements ChainModule<Settings, Call, Result, Query> {
@@ -26,7 +26,16 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
     public static final Table<Usage> USAGE = Table.of(NAME, "usage", Usage.getDefaultInstance());
     public static final Table<Totals> TOTALS = Table.of(NAME, "totals", Totals.getDefaultInstance());
 
-    public static final ModuleSchema<Settings, Call, Result, Query> SCHEMA = ModuleSchema.of(NAME, 1, Settings.newBuilder().setMaxKeys(1_000_000).setMaxBytes(1L << 30).build(), Call.getDefaultInstance(), Result.getDefaultInstance(), Query.getDefaultInstance())
+    public static final ModuleSchema<Settings, Call, Result, Query> SCHEMA = ModuleSchema.of(
+                    NAME,
+                    1,
+                    Settings.newBuilder()
+                            .setMaxKeys(1_000_000)
+                            .setMaxBytes(1L << 30)
+                            .build(),
+                    Call.getDefaultInstance(),
+                    Result.getDefaultInstance(),
+                    Query.getDefaultInstance())
             .withTables(VALUES, USAGE, TOTALS)
             .withFailures(KvFailures.all());
 
@@ -69,14 +78,21 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
         } else {
             charge(context, 1, length + put.getKeyBytes().size());
         }
-        context.put(VALUES, key, Entry.newBuilder().setValue(put.getValue()).setOwner(sender(context)).setHeight(context.height().number()).build());
+        context.put(
+                VALUES,
+                key,
+                Entry.newBuilder()
+                        .setValue(put.getValue())
+                        .setOwner(sender(context))
+                        .setHeight(context.height().number())
+                        .build());
         Result.Builder result = Result.newBuilder();
         return (before.isPresent() ? result.setReplaced(key) : result.setCreated(key)).build();
     }
 
-private static boolean matches(KvProto.Put put, Optional<ByteString> value) {
-return put.hasIfValue() ? value.equals(Optional.of(put.getIfValue())) : !put.getIfAbsent() || value.isEmpty();
-}
+    private static boolean matches(KvProto.Put put, Optional<ByteString> value) {
+        return put.hasIfValue() ? value.equals(Optional.of(put.getIfValue())) : !put.getIfAbsent() || value.isEmpty();
+    }
 
     private static Result delete(CallContext context, KvProto.Delete delete) {
         String key = delete.getKey();
@@ -110,7 +126,10 @@ return put.hasIfValue() ? value.equals(Optional.of(put.getIfValue())) : !put.get
         Settings quotas = context.settings(Settings.class);
         String account = context.sender().toHex();
         Usage before = context.getOrDefault(USAGE, account);
-        Usage after = Usage.newBuilder().setKeys(before.getKeys() + keys).setBytes(before.getBytes() + bytes).build();
+        Usage after = Usage.newBuilder()
+                .setKeys(before.getKeys() + keys)
+                .setBytes(before.getBytes() + bytes)
+                .build();
         if (keys > 0 && after.getKeys() > quotas.getMaxKeys()) {
             throw KvFailures.TOO_MANY_KEYS.reject(quotas.getMaxKeys());
         }

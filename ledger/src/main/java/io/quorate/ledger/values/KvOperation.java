@@ -1,11 +1,12 @@
 package io.quorate.ledger.values;
 
 import com.google.protobuf.ByteString;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.chain.module.Encoding;
-import io.quorate.ledger.proto.KvProto;
 import io.quorate.chain.module.Operation;
+import io.quorate.ledger.proto.KvProto;
+import io.quorate.protocol.types.Bytes;
 import java.util.Optional;
+
 /** The calls of the module "kv" as records. The constructors check the format, and throw {@link IllegalArgumentException}. */
 public sealed interface KvOperation extends Operation {
     /** Maximum length of a key in the store, in bytes of UTF-8. */
@@ -58,7 +59,9 @@ public sealed interface KvOperation extends Operation {
     default KvProto.Call call() {
         KvProto.Call.Builder call = KvProto.Call.newBuilder();
         if (this instanceof PutValue put) {
-            KvProto.Put.Builder out = call.getPutBuilder().setKey(put.key()).setValue(ByteString.copyFrom(put.value().toBytes()));
+            KvProto.Put.Builder out = call.getPutBuilder()
+                    .setKey(put.key())
+                    .setValue(ByteString.copyFrom(put.value().toBytes()));
             put.expected().ifPresent(expected -> {
                 if (expected instanceof Expected.Present present) {
                     out.setIfValue(ByteString.copyFrom(present.value().toBytes()));
@@ -83,7 +86,12 @@ public sealed interface KvOperation extends Operation {
         KvProto.Delete delete = call.getDelete();
         return switch (call.getKindCase()) {
             case PUT -> new PutValue(put.getKey(), Bytes.of(put.getValue().toByteArray()), condition(put));
-            case DELETE -> new DeleteValue(delete.getKey(), delete.hasIfValue() ? Optional.of(Bytes.of(delete.getIfValue().toByteArray())) : Optional.empty());
+            case DELETE ->
+                new DeleteValue(
+                        delete.getKey(),
+                        delete.hasIfValue()
+                                ? Optional.of(Bytes.of(delete.getIfValue().toByteArray()))
+                                : Optional.empty());
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };
     }
@@ -94,7 +102,8 @@ public sealed interface KvOperation extends Operation {
         }
         return switch (put.getConditionCase()) {
             case IF_ABSENT -> Optional.of(new Expected.Absent());
-            case IF_VALUE -> Optional.of(new Expected.Present(Bytes.of(put.getIfValue().toByteArray())));
+            case IF_VALUE ->
+                Optional.of(new Expected.Present(Bytes.of(put.getIfValue().toByteArray())));
             case CONDITION_NOT_SET -> Optional.empty();
         };
     }
@@ -105,7 +114,8 @@ public sealed interface KvOperation extends Operation {
             valid = !Character.isISOControl(key.charAt(at));
         }
         if (!valid) {
-            throw new IllegalArgumentException("a key is 1 to " + MAX_KEY_BYTES + " bytes, none of them a control character");
+            throw new IllegalArgumentException(
+                    "a key is 1 to " + MAX_KEY_BYTES + " bytes, none of them a control character");
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.quorate.ledger.values;
 
-import io.quorate.ledger.proto.KvProto;
 import io.quorate.chain.module.Result;
+import io.quorate.ledger.proto.KvProto;
+
 /** The results of the module "kv" as records. */
 public sealed interface KvResult extends Result {
     /**

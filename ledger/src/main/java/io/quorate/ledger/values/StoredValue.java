@@ -1,9 +1,9 @@
 package io.quorate.ledger.values;
 
-import io.quorate.ledger.proto.KvProto;
 import io.quorate.chain.module.StateReader;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.proto.KvProto;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import java.util.Optional;
 
@@ -28,6 +28,9 @@ public record StoredValue(Bytes value, PublicKey owner, Height height) {
     }
 
     private static StoredValue of(KvProto.Entry entry) {
-        return new StoredValue(Bytes.of(entry.getValue().toByteArray()), PublicKey.of(entry.getOwner().toByteArray()), new Height(entry.getHeight()));
+        return new StoredValue(
+                Bytes.of(entry.getValue().toByteArray()),
+                PublicKey.of(entry.getOwner().toByteArray()),
+                new Height(entry.getHeight()));
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.ledger.ballots.BallotRule;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Count.Tally;
 import io.quorate.ledger.decisions.Rules.Electors;
 import java.math.BigInteger;

@@ -45,7 +45,8 @@ public final class Chains {
      * @throws OperatorException if one is missing or cannot be loaded
      */
     public static LoadedChain load(Genesis genesis, List<Path> jars) {
-        return OperatorException.check("", () -> LoadedChain.of(genesis, jars.stream().map(Chains::jar).toList()));
+        return OperatorException.check(
+                "", () -> LoadedChain.of(genesis, jars.stream().map(Chains::jar).toList()));
     }
 
     /**

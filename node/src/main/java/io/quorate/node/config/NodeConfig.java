@@ -28,7 +28,9 @@ import java.util.function.Supplier;
  * @param genesis the chain
  * @param modules the jars of its modules
  */
-public record NodeConfig(Genesis genesis, List<Path> modules,
+public record NodeConfig(
+        Genesis genesis,
+        List<Path> modules,
         Identity identity,
         Storage storage,
         Network network,
@@ -219,7 +221,16 @@ public record NodeConfig(Genesis genesis, List<Path> modules,
         if (!problems.isEmpty()) {
             throw OperatorException.usage(problems);
         }
-        return new NodeConfig(genesis, settings.get(Setting.MODULE).stream().map(Path::of).toList(), identity, storage, network, voting, rpc, metrics, log);
+        return new NodeConfig(
+                genesis,
+                settings.get(Setting.MODULE).stream().map(Path::of).toList(),
+                identity,
+                storage,
+                network,
+                voting,
+                rpc,
+                metrics,
+                log);
     }
 
     private static Identity identity(

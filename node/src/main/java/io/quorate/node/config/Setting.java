@@ -83,7 +83,8 @@ public record Setting<T>(
             "ADDR[,ADDR...]",
             "What other machines reach this node at, like /dns4/node.example.org/tcp/30333. Default: its own"
                     + " addresses.");
-    static final Setting<List<String>> MODULE = list("module", "FILE.jar", "The jar of a module that the chain's genesis names. May be repeated.");
+    static final Setting<List<String>> MODULE =
+            list("module", "FILE.jar", "The jar of a module that the chain's genesis names. May be repeated.");
     static final Setting<List<String>> BOOTNODES =
             list("bootnodes", "ADDR[,ADDR...]", "The first peers, each like /ip4/127.0.0.1/tcp/30333/p2p/PEER_ID.");
     static final Setting<Boolean> MDNS =

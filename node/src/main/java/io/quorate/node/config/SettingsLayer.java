@@ -74,8 +74,11 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
     /** Paths are relative to the file. */
     private static String resolve(Path file, String key, String text) {
         boolean isPath = Setting.byName(key).filter(Setting::isPath).isPresent()
-                || key.equals(Setting.MODULE.name()) || (key.equals(Setting.CHAIN.name()) && Chains.isFile(text));
-        return isPath && !text.isBlank() && text.indexOf('\0') < 0 ? file.resolveSibling(text).toString() : text;
+                || key.equals(Setting.MODULE.name())
+                || (key.equals(Setting.CHAIN.name()) && Chains.isFile(text));
+        return isPath && !text.isBlank() && text.indexOf('\0') < 0
+                ? file.resolveSibling(text).toString()
+                : text;
     }
 
     private static JsonNode tomlTree(Path file) {

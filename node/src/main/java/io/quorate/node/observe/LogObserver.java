@@ -1,7 +1,7 @@
 package io.quorate.node.observe;
 
-import io.quorate.chain.staking.EpochEnd;
 import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.staking.EpochEnd;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.types.Block;

@@ -1,12 +1,13 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.ModuleErrors;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import io.quorate.chain.ModuleErrors;
+
 /** Logs the unexpected exceptions of modules: for each method of a module at most one in ten seconds. Thread-safe. */
 public final class ModuleErrorLog implements ModuleErrors {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.module");

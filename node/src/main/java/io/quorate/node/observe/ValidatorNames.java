@@ -1,8 +1,8 @@
 package io.quorate.node.observe;
 
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.chain.ChainQueries;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;

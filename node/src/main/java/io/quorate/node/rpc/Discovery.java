@@ -1,8 +1,9 @@
 package io.quorate.node.rpc;
 
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

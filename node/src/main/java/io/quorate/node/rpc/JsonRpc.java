@@ -1,10 +1,11 @@
 package io.quorate.node.rpc;
 
-import io.quorate.api.json.Json;
-import io.quorate.api.text.QuotedName;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.QuotedName;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.StorageException;
 import java.io.ByteArrayOutputStream;

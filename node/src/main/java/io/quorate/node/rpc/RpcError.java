@@ -1,7 +1,8 @@
 package io.quorate.node.rpc;
 
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ErrorCode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

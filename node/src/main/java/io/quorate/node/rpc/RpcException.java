@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.api.rpc.ErrorCode;
+
 /** Ends a call with an {@link RpcError}. It has no stack trace and is never logged. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.rpc.ErrorCode;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

@@ -1,9 +1,10 @@
 package io.quorate.node.rpc;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.JsonForm;
 import io.quorate.api.json.JsonMember;
-import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.rpc.ErrorCode;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;

@@ -7,10 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.UntrustedJson;
+import io.quorate.api.rpc.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -79,8 +77,4 @@ public final class RpcJson {
             throw new UncheckedIOException("cannot serialize a JSON tree", e);
         }
     }
-
-
-
-
 }

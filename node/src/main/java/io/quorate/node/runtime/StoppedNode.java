@@ -1,9 +1,7 @@
 package io.quorate.node.runtime;
 
-import io.quorate.chain.Chain;
 import io.quorate.api.module.LoadedChain;
-import io.quorate.node.observe.ModuleErrorLog;
-import io.quorate.node.snapshot.Stores;
+import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
@@ -13,6 +11,7 @@ import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.DiskHealth;
 import io.quorate.node.observe.LeaderClocks;
+import io.quorate.node.observe.ModuleErrorLog;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.Progress;
@@ -23,6 +22,7 @@ import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.clients.FinalityWaiters;
 import io.quorate.node.runtime.core.SeenTransactions;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
@@ -60,7 +60,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
 
     private final UnverifiedMemory unverified = new UnverifiedMemory(0);
     private final Genesis genesis;
-private final Chain chain;
+    private final Chain chain;
     private final Resources resources;
     private final RocksBlockStore store;
     private final ReplicaSnapshot snapshot;
@@ -69,11 +69,10 @@ private final Chain chain;
 
     private StoppedNode(LoadedChain loaded, Path basePath, Resources resources) {
         this.genesis = loaded.genesis();
-this.chain = loaded.create(Chains.votes(genesis), new ModuleErrorLog(System::nanoTime));
+        this.chain = loaded.create(Chains.votes(genesis), new ModuleErrorLog(System::nanoTime));
         this.resources = resources;
         BasePath base = resources.add(BasePath.openReadOnly(basePath));
-        this.store = resources.add(
-                Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT));
+        this.store = resources.add(Stores.openReadOnly(base, genesis, RocksLimits.DEFAULT));
         this.snapshot = replica(genesis, chain, store).snapshot();
         this.finalityWaiters = new FinalityWaiters(store, Runnable::run);
         this.names =

@@ -1,11 +1,11 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.snapshot.Stores;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockHeader;

@@ -1,13 +1,12 @@
 package io.quorate.node.runtime;
 
 import io.quorate.api.module.LoadedChain;
-import io.quorate.node.observe.ModuleErrorLog;
 import io.quorate.chain.Chain;
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.chain.ChainQueries;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -25,6 +24,7 @@ import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.Levels;
 import io.quorate.node.observe.LoadShedding;
 import io.quorate.node.observe.LogObserver;
+import io.quorate.node.observe.ModuleErrorLog;
 import io.quorate.node.observe.NotarizingActivity;
 import io.quorate.node.observe.Observers;
 import io.quorate.node.observe.PeerLog;
@@ -163,7 +163,9 @@ final class Wiring {
                         config.storage().history(),
                         config.storage().trusted(),
                         config.voting().haltHeight()),
-                scheme, loaded, base,
+                scheme,
+                loaded,
+                base,
                 keys.validator()::holds);
         this.store = resources.add(opener.open(sync, () -> network(config, scheme)));
         FileSigningJournal journal =

@@ -2,10 +2,10 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.ChainQueries;
-import io.quorate.chain.state.StateTree;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.RestartState;
+import io.quorate.chain.state.StateTree;
+import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.port.BlockStore;
@@ -46,7 +46,7 @@ public final class ChainRestart implements AutoCloseable {
 
     private ChainRestart(LoadedChain oldChain, Path scratch, BasePath oldBase) {
         this.oldChain = oldChain;
-this.old = oldChain.genesis();
+        this.old = oldChain.genesis();
         this.scratch = scratch;
         this.oldBase = oldBase;
         this.oldStore = Stores.open(oldBase, old, RocksLimits.SMALL);
@@ -58,7 +58,8 @@ this.old = oldChain.genesis();
      * @param scratch an empty directory, which the caller deletes after closing the result
      * @throws IllegalArgumentException with the reason, if the file is damaged or proves nothing
      */
-    public static ChainRestart from(Path snapshot, LoadedChain chain, SnapshotVerifier verifier, Path scratch) throws IOException {
+    public static ChainRestart from(Path snapshot, LoadedChain chain, SnapshotVerifier verifier, Path scratch)
+            throws IOException {
         BasePath base = BasePath.open(scratch.resolve("old"));
         try {
             SnapshotFile.restore(snapshot, chain, verifier, base);
@@ -122,8 +123,7 @@ this.old = oldChain.genesis();
                         + " old chain: do not use it, and make it yourself with quorate restart plan");
             }
             new ChainSnapshots().derive(restorer, NO_PROGRESS);
-            BlockStore.Commit first =
-                    oldChain.restartedAs(genesis).genesisBlock();
+            BlockStore.Commit first = oldChain.restartedAs(genesis).genesisBlock();
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
             new StagingDirectory(base, genesis.chain()).install();
             target.create();

@@ -126,7 +126,8 @@ public final class SnapshotFile {
      * @return the header of the block after which the state is
      * @throws IllegalArgumentException with the reason and advice, if the file is damaged or proves nothing
      */
-    public static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, BasePath base) throws IOException {
+    public static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, BasePath base)
+            throws IOException {
         CRC32C sum = new CRC32C();
         Genesis genesis = verifier.genesis();
         try (DataInputStream in = new DataInputStream(

@@ -1,9 +1,9 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.Ingress;
@@ -74,7 +74,8 @@ public final class SnapshotService implements AutoCloseable {
      *
      * @param own whether a validator key is this node's
      */
-    public record Setup(SyncConfig config, SignatureScheme votes, LoadedChain chain, BasePath base, Predicate<PublicKey> own) {}
+    public record Setup(
+            SyncConfig config, SignatureScheme votes, LoadedChain chain, BasePath base, Predicate<PublicKey> own) {}
 
     /**
      * Creates the service. It must be closed before the store.

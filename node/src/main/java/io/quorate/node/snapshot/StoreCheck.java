@@ -1,10 +1,10 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.state.StateAudit;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Part;
@@ -45,7 +45,7 @@ import java.util.function.Consumer;
 public final class StoreCheck {
     private final RocksBlockStore store;
     private final Genesis genesis;
-private final BlockId first;
+    private final BlockId first;
     private final SignatureScheme votes;
     private final Verifier verifier;
     private final Consumer<Progress> progress;
@@ -74,7 +74,7 @@ private final BlockId first;
     private StoreCheck(RocksBlockStore store, LoadedChain chain, SignatureScheme votes, Consumer<Progress> progress) {
         this.store = store;
         this.genesis = chain.genesis();
-this.first = chain.genesisBlock().block().id();
+        this.first = chain.genesisBlock().block().id();
         this.votes = votes;
         this.verifier = Verifier.of(genesis, votes, SignatureSchemes.ed25519());
         this.progress = progress;
@@ -89,7 +89,8 @@ this.first = chain.genesisBlock().block().id();
      * @throws io.quorate.protocol.port.StorageException if the store can't be read
      */
     public static Report run(
-            RocksBlockStore store, LoadedChain chain,
+            RocksBlockStore store,
+            LoadedChain chain,
             SignatureScheme votes,
             Optional<Pin> trusted,
             Consumer<Progress> progress)

@@ -1,12 +1,13 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.storage.BasePath;
+import io.quorate.chain.state.TreePages;
+import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.types.Genesis;
-import java.util.Optional;
+import io.quorate.storage.BasePath;
 import io.quorate.storage.RocksBlockStore;
 import io.quorate.storage.RocksLimits;
-import io.quorate.protocol.port.StateIndex;
-import io.quorate.chain.state.TreePages;
+import java.util.Optional;
+
 /** Opens the block store of a chain, with the chain's Merkle tree as the index of its state. */
 public final class Stores {
     private static final StateIndex INDEX = new TreePages();
@@ -14,7 +15,8 @@ public final class Stores {
     private Stores() {}
 
     /** Opens it for writing; {@code checked} is the same store, read-only, if it is open. */
-    public static RocksBlockStore open(BasePath base, Genesis genesis, RocksLimits limits, Optional<RocksBlockStore> checked) {
+    public static RocksBlockStore open(
+            BasePath base, Genesis genesis, RocksLimits limits, Optional<RocksBlockStore> checked) {
         return RocksBlockStore.open(base, genesis.chain(), limits, INDEX, checked);
     }
 

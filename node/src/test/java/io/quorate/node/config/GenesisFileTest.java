@@ -7,6 +7,8 @@ import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.proto.QuorumProto;
+import io.quorate.ledger.quorum.QuorumModule;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
@@ -15,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GenesisFileTest {
@@ -56,37 +59,52 @@ class GenesisFileTest {
 
     @Test
     void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
-        String canonical = ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
-            + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
-            + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
-            + "'validators':[{'name':'alice',"
-            + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
-            + "'accountKey':'f08c81459b7139dc7d00c08312dbe703b6e4a01b6f7c5a8c0365ff782699b3ba','stake':100}],"
-            + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true,"
-            + "'allotments':[]},'modules':["
-            + "{'name':'quorum','version':1,'settings':'08904e10a08d06188080808004208088b2a002'},"
-            + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}").replace('\'', '"');
+        String canonical =
+                ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
+                                + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
+                                + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
+                                + "'validators':[{'name':'alice',"
+                                + "'consensusKey':'4ea33eb10e1aa6866b69a65bb705899bbc0ecd1afd2a34692183b69511292f9c',"
+                                + "'accountKey':'f08c81459b7139dc7d00c08312dbe703b6e4a01b6f7c5a8c0365ff782699b3ba','stake':100}],"
+                                + "'staking':{'equivocationPenalty':500,'invalidProposalPenalty':100,'reputation':true,'age':true,"
+                                + "'allotments':[]},'modules':["
+                                + "{'name':'quorum','version':1,'settings':'08904e10a08d06188080808004208088b2a002'},"
+                                + "{'name':'kv','version':1,'settings':'08c0843d108080808004'}]}")
+                        .replace('\'', '"');
         Genesis dev = Chains.load("dev");
 
-        assertThat(GenesisFormat.canonical(dev)).asString(StandardCharsets.US_ASCII).isEqualTo(canonical);
-        assertThat(dev.chain()).isEqualTo(new ChainId(Sha256.hash(("quorate.genesis.v1" + canonical).getBytes(StandardCharsets.US_ASCII))));
+        assertThat(GenesisFormat.canonical(dev))
+                .asString(StandardCharsets.US_ASCII)
+                .isEqualTo(canonical);
+        assertThat(dev.chain())
+                .isEqualTo(new ChainId(
+                        Sha256.hash(("quorate.genesis.v1" + canonical).getBytes(StandardCharsets.US_ASCII))));
     }
 
     @Test
     void anotherSpellingIsTheSameChain() {
         assertThat(List.of(
-            LOCAL.replaceAll("\\s", ""),
-            LOCAL.replace("\"name\" : \"local\",", "").replace("\"validators\"", "\"name\":\"loc\\u0061l\",\"validators\""),
-            LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
-            LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
-            withStaking("{\"age\":true}"),
-            withQuorum("{'max_instances':'10000'}")))
-            .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
+                        LOCAL.replaceAll("\\s", ""),
+                        LOCAL.replace("\"name\" : \"local\",", "")
+                                .replace("\"validators\"", "\"name\":\"loc\\u0061l\",\"validators\""),
+                        LOCAL.replace("\"1s\"", "\"1000ms\"").replace("00:00:00Z", "01:00:00+01:00"),
+                        LOCAL.replace("4ea33eb1", "4EA33EB1").replace("\"maxBlockOperations\" : 10000,", ""),
+                        withStaking("{\"age\":true}"),
+                        withQuorum("{'max_instances':'10000'}")))
+                .allSatisfy(text -> assertThat(parse(text)).isEqualTo(parse(LOCAL)));
     }
 
     @Test
     void otherContentIsAnotherChain() {
-        assertThat(Stream.of(LOCAL, LOCAL.replace("250ms", "251ms"), LOCAL.replace("bob", "rob"), withStaking("{\"age\":false}"), withQuorum("{'maxInstances':0}"), withModules("[]")).map(text -> parse(text).chain())).doesNotHaveDuplicates();
+        assertThat(Stream.of(
+                                LOCAL,
+                                LOCAL.replace("250ms", "251ms"),
+                                LOCAL.replace("bob", "rob"),
+                                withStaking("{\"age\":false}"),
+                                withQuorum("{'maxInstances':0}"),
+                                withModules("[]"))
+                        .map(text -> parse(text).chain()))
+                .doesNotHaveDuplicates();
     }
 
     @Test
@@ -152,8 +170,10 @@ class GenesisFileTest {
 
     @Test
     void settingsAreWrittenAndReadTheSame() {
-        Genesis genesis = parse(withQuorum("{'retentionMillis':0,'weights':[{'account':'" + account("x") + "','weight':7}]}"));
-        QuorumProto.Settings settings = QuorumModule.SCHEMA.decodeSettings(genesis.modules().get(0).settings());
+        Genesis genesis =
+                parse(withQuorum("{'retentionMillis':0,'weights':[{'account':'" + account("x") + "','weight':7}]}"));
+        QuorumProto.Settings settings =
+                QuorumModule.SCHEMA.decodeSettings(genesis.modules().get(0).settings());
 
         assertThat(settings.getRetentionMillis()).isZero();
         assertThat(settings.getMaxInstances()).isEqualTo(10_000);
@@ -165,16 +185,17 @@ class GenesisFileTest {
     void moduleErrorsNameTheModuleAndTheProblem() {
         refuses(withQuorum("{'keyz':1}"), "modules[0]: Cannot find field: keyz", "expected {maxInstances, ");
         refuses(withQuorum("{'maxBytes':-1}"), "module quorum rejects its settings: a quota must not be negative");
-        refuses(withQuorum("{'weights':[{'account':'ab','weight':1}]}"), "settings.weights[0].account: has 2 characters");
-        refuses(withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"), "at most 2^60");
+        refuses(
+                withQuorum("{'weights':[{'account':'ab','weight':1}]}"),
+                "settings.weights[0].account: has 2 characters");
+        refuses(
+                withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"),
+                "at most 2^60");
         refuses(withModules("[{'name':'kv','version':2}]"), "its schema is of module kv version 1");
         refuses(withModules("[{'name':'kv','version':1},{'name':'kv','version':1}]"), "modules[1]: is a duplicate");
         refuses(withModules("[{'name':'escrow','version':1}]"), "\"escrow\" is not built in, and has no jar");
         refuses(withModules("[{'name':'staking','version':1}]"), "the module name staking is taken");
     }
-
-
-
 
     private static String account(String name) {
         return SignatureSchemes.ed25519()
@@ -199,7 +220,6 @@ class GenesisFileTest {
         refuses(
                 LOCAL.replace("\"250ms\"", "\"1 fortnight\"")
                         .replace("1048576", "12")
-                        
                         .replace("\"ed25519\"", "\"rot13\""),
                 "delta: \"1 fortnight\" is not a duration: write it like 250ms, 20s, 5m or 1h",
                 "maxBlockBytes: must be at least 141312",
@@ -226,21 +246,15 @@ class GenesisFileTest {
         String bobsAccount = parse(LOCAL).members().get(1).accountKey().toHex();
         String alicesAccount = parse(LOCAL).members().get(0).accountKey().toHex();
 
-        refuses(
-                LOCAL.replace(bobsAccount, alicesAccount),
-                "validators[1].accountKey: is a duplicate");
+        refuses(LOCAL.replace(bobsAccount, alicesAccount), "validators[1].accountKey: is a duplicate");
         refuses(LOCAL.replace(bobsKey, alicesKey), "validators[1].consensusKey: is a duplicate");
         refuses(LOCAL.replace("\"bob\"", "\"alice\""), "validators[1].name: is a duplicate");
     }
 
     @Test
     void theSumOfStakesIsLimited() {
-        refuses(
-                LOCAL.replace("\"stake\" : 100", "\"stake\" : " + (1L << 61)),
-                "the total stake exceeds 2^61");
-        refuses(
-                LOCAL.replaceFirst("\"stake\" : 100", "\"stake\" : 0"),
-                "validators[0].stake: is from 1");
+        refuses(LOCAL.replace("\"stake\" : 100", "\"stake\" : " + (1L << 61)), "the total stake exceeds 2^61");
+        refuses(LOCAL.replaceFirst("\"stake\" : 100", "\"stake\" : 0"), "validators[0].stake: is from 1");
     }
 
     @Test

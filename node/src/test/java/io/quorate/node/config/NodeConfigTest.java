@@ -7,6 +7,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.VotingPower;
@@ -39,7 +40,18 @@ class NodeConfigTest {
                 KeyEntry.generate(KeyPurpose.INSTANCE, SignatureSchemes.ed25519(), random)
                         .publicKey(),
                 new VotingPower(1));
-        Genesis genesis = new Genesis(local.chain(), "production", false, local.time(), local.scheme(), local.delta(), local.blockInterval(), local.epochDuration(), local.limits(), List.of(member)).withModules(Ledger.SPECS);
+        Genesis genesis = new Genesis(
+                        local.chain(),
+                        "production",
+                        false,
+                        local.time(),
+                        local.scheme(),
+                        local.delta(),
+                        local.blockInterval(),
+                        local.epochDuration(),
+                        local.limits(),
+                        List.of(member))
+                .withModules(Ledger.SPECS);
         return Files.write(directory.resolve("production.json"), GenesisFile.write(genesis));
     }
 

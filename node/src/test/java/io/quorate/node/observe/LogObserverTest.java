@@ -1,9 +1,9 @@
 package io.quorate.node.observe;
 
-import io.quorate.chain.staking.EpochEnd;
-import io.quorate.chain.slashing.EvidenceRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.staking.EpochEnd;
 import io.quorate.node.EmptyBlocks;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;

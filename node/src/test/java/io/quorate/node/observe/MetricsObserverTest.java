@@ -1,8 +1,8 @@
 package io.quorate.node.observe;
 
-import io.quorate.chain.slashing.EvidenceRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.node.EmptyBlocks;

@@ -10,6 +10,7 @@ import io.quorate.ledger.Ledger;
 import io.quorate.node.config.Chains;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.connection.MessageCodec;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
@@ -49,13 +50,24 @@ class LongCertificateTest {
             .mapToObj(i -> SCHEME.signer(Sha256.hash(new byte[i]).toBytes()))
             .toList();
     private final Genesis model = Chains.load("local4-pq");
-    private final Genesis genesis = new Genesis(model.chain(), "hundred", true, model.time(), SCHEME.id(), model.delta(), model.blockInterval(), model.epochDuration(), model.limits(), IntStream.range(0, keys.size())
-                    .mapToObj(i -> new Genesis.Member(
-                            "v" + i,
-                            keys.get(i).publicKey(),
-                            keys.get(i).publicKey().address(),
-                            new VotingPower(1)))
-                    .toList()).withModules(Ledger.SPECS);
+    private final Genesis genesis = new Genesis(
+                    model.chain(),
+                    "hundred",
+                    true,
+                    model.time(),
+                    SCHEME.id(),
+                    model.delta(),
+                    model.blockInterval(),
+                    model.epochDuration(),
+                    model.limits(),
+                    IntStream.range(0, keys.size())
+                            .mapToObj(i -> new Genesis.Member(
+                                    "v" + i,
+                                    keys.get(i).publicKey(),
+                                    keys.get(i).publicKey().address(),
+                                    new VotingPower(1)))
+                            .toList())
+            .withModules(Ledger.SPECS);
 
     @Test
     void itTravelsBetweenVotesIsStoredAndVerifies(@TempDir Path directory) throws IOException {

@@ -6,6 +6,8 @@ import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.observe.DiskHealth;
@@ -271,13 +273,24 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     private static Genesis ownGenesis() {
-        return new Genesis(CHAIN, "fake", true, new BlockTime(0), "ed25519", Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(20), new BlockLimits(1 << 20, 1_000), Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
-                        .map(keys -> new Genesis.Member(
-                                keys.id(),
-                                keys.validator().publicKey(),
-                                keys.account().publicKey(),
-                                new VotingPower(1)))
-                        .toList()).withModules(Ledger.SPECS);
+        return new Genesis(
+                        CHAIN,
+                        "fake",
+                        true,
+                        new BlockTime(0),
+                        "ed25519",
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(20),
+                        new BlockLimits(1 << 20, 1_000),
+                        Stream.of(DevelopmentKeys.ALICE, DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE)
+                                .map(keys -> new Genesis.Member(
+                                        keys.id(),
+                                        keys.validator().publicKey(),
+                                        keys.account().publicKey(),
+                                        new VotingPower(1)))
+                                .toList())
+                .withModules(Ledger.SPECS);
     }
 
     @Override

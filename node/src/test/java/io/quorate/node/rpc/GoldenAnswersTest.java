@@ -1,21 +1,21 @@
 package io.quorate.node.rpc;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;

@@ -1,12 +1,13 @@
 package io.quorate.node.rpc;
 
-import io.quorate.api.json.JsonSchema;
-import io.quorate.api.json.Parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.json.JsonSchema;
+import io.quorate.api.json.Parameter;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import java.nio.ByteBuffer;

@@ -1,9 +1,7 @@
 package io.quorate.node.rpc;
 
-import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.protocol.types.Bytes;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
@@ -11,6 +9,7 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.LocalNodes;
@@ -18,6 +17,7 @@ import io.quorate.node.runtime.Node;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,21 +1,21 @@
 package io.quorate.node.rpc;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.staking.StakingOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;

@@ -65,7 +65,8 @@ class SignedCallsTest {
 
             rpc.node.seal(
                     List.of(vote),
-                    List.of(new TransactionResult.Failed(vote.id(), 0, "quorum", "DECISION_CLOSED", new byte[] {8, 1})));
+                    List.of(new TransactionResult.Failed(
+                            vote.id(), 0, "quorum", "DECISION_CLOSED", new byte[] {8, 1})));
 
             JsonNode later = rpc.result("tx.wait", "['" + id + "']");
             assertThat(later.path("id").textValue()).isEqualTo(id);
@@ -221,7 +222,8 @@ class SignedCallsTest {
                     .submitted()
                     .forEach(transaction -> rpc.node.seal(
                             List.of(transaction),
-                            List.of(new TransactionResult.Failed(transaction.id(), 0, "kv", "NOT_OWNER", new byte[0]))));
+                            List.of(new TransactionResult.Failed(
+                                    transaction.id(), 0, "kv", "NOT_OWNER", new byte[0]))));
             held.forEach(
                     call -> assertThat(call.join().at("/error/code").intValue()).isEqualTo(-32000));
         }

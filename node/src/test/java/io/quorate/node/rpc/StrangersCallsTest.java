@@ -1,16 +1,17 @@
 package io.quorate.node.rpc;
 
-import io.quorate.ledger.values.KvOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -1,13 +1,13 @@
 package io.quorate.node.runtime;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.Settings;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;

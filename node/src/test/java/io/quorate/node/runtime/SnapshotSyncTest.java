@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.LedgerQueries;
@@ -10,6 +11,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.daemon.Daemon;
 import io.quorate.node.snapshot.SnapshotFile;
+import io.quorate.node.snapshot.Stores;
 import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -214,8 +216,8 @@ class SnapshotSyncTest {
 
             Daemon.run(config, () -> NodeKeys.load(config, Map.of()), () -> config);
 
-            try (StoppedNode dave =
-                    StoppedNode.open(LoadedChain.of(config.genesis()), config.storage().basePath())) {
+            try (StoppedNode dave = StoppedNode.open(
+                    LoadedChain.of(config.genesis()), config.storage().basePath())) {
                 assertThat(dave.blocks().oldest()).isGreaterThan(new Height(BLOCKS));
                 assertThat(dave.blocks().block(halt)).contains(awaitBlock(alice, halt));
             }
@@ -280,15 +282,15 @@ class SnapshotSyncTest {
 
     private static BlockHeader export(Path basePath, Genesis genesis, Path file) throws IOException {
         try (BasePath base = BasePath.open(basePath);
-                RocksBlockStore store =
-                        Stores.open(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
             return SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
     }
 
     private static BlockHeader restore(Path file, Genesis genesis, Path basePath) throws IOException {
         try (BasePath base = BasePath.open(basePath)) {
-            return SnapshotFile.restore(file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
+            return SnapshotFile.restore(
+                    file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
         }
     }
 

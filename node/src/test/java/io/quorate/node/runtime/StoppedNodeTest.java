@@ -3,6 +3,7 @@ package io.quorate.node.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -56,7 +57,8 @@ class StoppedNodeTest {
                     .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("stopped"));
         }
         assertThat(content(base.resolve("db"))).isEqualTo(before);
-        assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(Chains.load("local")), base)).hasMessageContaining("holds chain");
+        assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(Chains.load("local")), base))
+                .hasMessageContaining("holds chain");
         assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(config.genesis()), directory.resolve("none")))
                 .hasMessageContaining("no node's base path");
         assertThat(directory.resolve("none")).doesNotExist();

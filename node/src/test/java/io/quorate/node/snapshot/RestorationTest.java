@@ -3,8 +3,9 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.module.LoadedChain;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.chain.ChainQueries;
+import io.quorate.ledger.LedgerQueries;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
@@ -59,11 +60,10 @@ class RestorationTest {
                 assertThat(restoration.isComplete()).isTrue();
                 install(restoration, base);
             }
-            try (RocksBlockStore store =
-                    Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
                 assertThat(store.head().orElseThrow().block()).isEqualTo(offer.block());
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
-                assertThat(new ChainQueries(store.state()).value("key7")).isPresent();
+                assertThat(new LedgerQueries(store.state()).value("key7")).isPresent();
             }
         }
         assertThat(directory.resolve("restoring")).doesNotExist();
@@ -121,8 +121,7 @@ class RestorationTest {
             restoration.add(disguised);
             assertThat(restoration.isComplete()).isTrue();
             install(restoration, base);
-            try (RocksBlockStore store =
-                    Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
                 for (StateEntry entry : entries) {
                     assertThat(store.state().get(entry.key()))
                             .as("%s", entry.key())
@@ -199,8 +198,7 @@ class RestorationTest {
             StagingDirectory staging = new StagingDirectory(base, genesis.chain());
             assertThat(staging.sealed()).contains(HEIGHT);
             staging.install();
-            try (RocksBlockStore store =
-                    Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
                 assertThat(store.oldest()).isEqualTo(HEIGHT);
             }
         }

@@ -1,7 +1,7 @@
 package io.quorate.node.snapshot;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.codec.SnapshotContent.Offer;

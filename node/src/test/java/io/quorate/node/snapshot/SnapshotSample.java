@@ -1,8 +1,6 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.chain.Chain;
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -12,6 +10,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.codec.SnapshotContent.Offer;
@@ -28,6 +27,7 @@ import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
@@ -81,7 +81,8 @@ final class SnapshotSample {
         store(first.changes());
         List<byte[]> operations = Stream.iterate(0, number -> number + 1)
                 .limit(VALUES)
-                .map(number -> new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
+                .map(number ->
+                        new KvOperation.PutValue("key" + number, Bytes.ofText("value"), Optional.empty()).encode())
                 .toList();
         Transaction transaction = new Transaction.Draft(
                         genesis.chain(),

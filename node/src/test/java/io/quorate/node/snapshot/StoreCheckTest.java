@@ -3,12 +3,14 @@ package io.quorate.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.module.LoadedChain;
+import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.chain.snapshot.ChainSnapshots;
+import io.quorate.ledger.Ledger;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
@@ -49,7 +51,8 @@ class StoreCheckTest {
     Path directory;
 
     private static StoreCheck.Report check(RocksBlockStore store, Genesis genesis) throws StoreCheck.WrongException {
-        return StoreCheck.run(store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
+        return StoreCheck.run(
+                store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
     }
 
     private NodeConfig stoppedNode() throws Exception {
@@ -59,10 +62,23 @@ class StoreCheckTest {
     private NodeConfig stoppedNode(Duration epoch) throws Exception {
         NodeConfig usual = new LocalNodes(directory).config(DevelopmentKeys.ALICE, Map.of("chain", "dev"));
         Genesis dev = usual.genesis();
-        Genesis genesis = new Genesis(dev.chain(), dev.name(), true, dev.time(), dev.scheme(), dev.delta(), dev.blockInterval(), epoch, dev.limits(), dev.members()).withStaking(dev.staking()).withModules(Ledger.SPECS);
+        Genesis genesis = new Genesis(
+                        dev.chain(),
+                        dev.name(),
+                        true,
+                        dev.time(),
+                        dev.scheme(),
+                        dev.delta(),
+                        dev.blockInterval(),
+                        epoch,
+                        dev.limits(),
+                        dev.members())
+                .withStaking(dev.staking())
+                .withModules(Ledger.SPECS);
         NodeConfig config = new NodeConfig(
                 genesis,
-                usual.modules(), usual.identity(),
+                usual.modules(),
+                usual.identity(),
                 usual.storage(),
                 usual.network(),
                 usual.voting(),
@@ -85,11 +101,10 @@ class StoreCheckTest {
         NodeConfig config = stoppedNode();
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath());
-                RocksBlockStore store =
-                        Stores.open(base, genesis, RocksLimits.SMALL)) {
+                RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
             List<StoreCheck.Progress> told = new ArrayList<>();
-            StoreCheck.Report report =
-                    StoreCheck.run(store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), told::add);
+            StoreCheck.Report report = StoreCheck.run(
+                    store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), told::add);
             assertThat(told)
                     .hasSizeGreaterThan(TRANSACTIONS)
                     .last()
@@ -118,8 +133,8 @@ class StoreCheckTest {
             SnapshotFile.write(store, genesis, Optional.empty(), file);
         }
         try (BasePath base = BasePath.open(directory.resolve("restored"))) {
-            BlockHeader first =
-                    SnapshotFile.restore(file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
+            BlockHeader first = SnapshotFile.restore(
+                    file, LoadedChain.of(genesis), new SnapshotVerifier(genesis, SignatureSchemes.ed25519()), base);
             try (RocksBlockStore store = readOnly(base, genesis)) {
                 assertThat(check(store, genesis).from()).isEqualTo(first.height());
             }
@@ -131,8 +146,7 @@ class StoreCheckTest {
         NodeConfig config = stoppedNode();
         Genesis genesis = config.genesis();
         try (BasePath base = BasePath.open(config.storage().basePath())) {
-            try (RocksBlockStore store =
-                    Stores.open(base, genesis, RocksLimits.SMALL)) {
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
                 store.reclaimSpace(); // writes all columns to table files
             }
             List<Path> tables;

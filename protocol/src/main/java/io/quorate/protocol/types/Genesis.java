@@ -36,7 +36,7 @@ public record Genesis(
         List<Member> members,
         Staking staking,
         Optional<Restart> restart,
- List<ModuleSpec> modules) {
+        List<ModuleSpec> modules) {
 
     /** A validator of genesis. The consensus key signs its votes, the account key its transactions. */
     public record Member(String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake) {}
@@ -57,22 +57,84 @@ public record Genesis(
     }
 
     /** A new chain with {@link Staking#DEFAULT} and without modules. */
-    public Genesis(ChainId chain, String name, boolean development, BlockTime time, String scheme, Duration delta, Duration blockInterval, Duration epochDuration, BlockLimits limits, List<Member> members) {
-        this(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, Staking.DEFAULT, Optional.empty(), List.of());
+    public Genesis(
+            ChainId chain,
+            String name,
+            boolean development,
+            BlockTime time,
+            String scheme,
+            Duration delta,
+            Duration blockInterval,
+            Duration epochDuration,
+            BlockLimits limits,
+            List<Member> members) {
+        this(
+                chain,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                Staking.DEFAULT,
+                Optional.empty(),
+                List.of());
     }
 
     public Genesis withChain(ChainId id) {
-        return new Genesis(id, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, staking, restart, modules);
+        return new Genesis(
+                id,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                staking,
+                restart,
+                modules);
     }
 
     /** The same with other rules of stake. It keeps the chain id. */
     public Genesis withStaking(Staking other) {
-        return new Genesis(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, other, restart, modules);
+        return new Genesis(
+                chain,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                other,
+                restart,
+                modules);
     }
 
     /** The same with other modules. It keeps the chain id. */
     public Genesis withModules(List<ModuleSpec> others) {
-        return new Genesis(chain, name, development, time, scheme, delta, blockInterval, epochDuration, limits, members, staking, restart, others);
+        return new Genesis(
+                chain,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                staking,
+                restart,
+                others);
     }
 
     /**
@@ -98,8 +160,8 @@ public record Genesis(
                         staking.reputation(),
                         staking.age(),
                         List.of()),
-                
-                Optional.of(origin), modules);
+                Optional.of(origin),
+                modules);
     }
 
     /** The validator set of the first epoch, in which every member's leader weight is its stake. */

@@ -29,7 +29,7 @@ public record Receipt(
     public static final int MAX_DESCENT = 1_024;
 
     /** Maximum length of an entry's kind, in bytes of UTF-8. */
-    public static final int MAX_KIND_BYTES = 32;
+    public static final int MAX_KIND_BYTES = 65;
 
     /** Maximum length of an entry's name, in bytes of UTF-8. */
     public static final int MAX_NAME_BYTES = 512;

@@ -34,7 +34,8 @@ public sealed interface TransactionResult {
      * @param details typed values, encoded by the application
      */
     @SuppressWarnings("ArrayRecordComponent") // copied, and compared by content
-    record Failed(TransactionId transaction, int operation, String module, String code, byte[] details) implements TransactionResult {
+    record Failed(TransactionId transaction, int operation, String module, String code, byte[] details)
+            implements TransactionResult {
         public Failed {
             details = details.clone();
         }
@@ -56,8 +57,8 @@ public sealed interface TransactionResult {
 
         @Override
         public String toString() {
-            return "Failed[transaction=" + transaction + ", operation=" + operation + ", module=" + module + ", code=" + code + ", details="
-                    + HexFormat.of().formatHex(details) + "]";
+            return "Failed[transaction=" + transaction + ", operation=" + operation + ", module=" + module + ", code="
+                    + code + ", details=" + HexFormat.of().formatHex(details) + "]";
         }
     }
 
@@ -96,7 +97,9 @@ public sealed interface TransactionResult {
                 .put(transaction().hash().toBytes())
                 .put((byte) 1)
                 .putInt(failed.operation())
-                .putInt(module.length).put(module).putInt(code.length)
+                .putInt(module.length)
+                .put(module)
+                .putInt(code.length)
                 .put(code)
                 .putInt(details.length)
                 .put(details)

@@ -288,7 +288,17 @@ class LimitsTest {
     }
 
     private static Genesis genesis(int maxBlockBytes, int maxBlockTransactions) {
-        return new Genesis(new ChainId(Hash.ZERO), "test", true, new BlockTime(0), "test", Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofHours(1), new BlockLimits(maxBlockBytes, maxBlockTransactions), List.of());
+        return new Genesis(
+                new ChainId(Hash.ZERO),
+                "test",
+                true,
+                new BlockTime(0),
+                "test",
+                Duration.ofMillis(250),
+                Duration.ofSeconds(1),
+                Duration.ofHours(1),
+                new BlockLimits(maxBlockBytes, maxBlockTransactions),
+                List.of());
     }
 
     private static SignatureScheme scheme(int signatureLength) {

@@ -59,7 +59,17 @@ final class EpochChain {
     /** The validators of epoch {@code i + 1} have the keys {@code members[i]} and a power of 1 each. */
     EpochChain(int[]... members) {
         ValidatorSet first = set(members[0]);
-        genesis = new Genesis(new ChainId(Sha256.hash(SmallTree.bytes("epochs"))), "epochs", true, new BlockTime(0), SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofSeconds(20), new BlockLimits(1 << 20, 1_000), first.validators().stream()
+        genesis = new Genesis(
+                new ChainId(Sha256.hash(SmallTree.bytes("epochs"))),
+                "epochs",
+                true,
+                new BlockTime(0),
+                SCHEME.id(),
+                Duration.ofMillis(250),
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(20),
+                new BlockLimits(1 << 20, 1_000),
+                first.validators().stream()
                         .map(member ->
                                 new Genesis.Member(member.key().toHex(), member.key(), member.key(), member.power()))
                         .toList());

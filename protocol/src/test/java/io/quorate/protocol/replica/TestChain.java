@@ -46,7 +46,17 @@ final class TestChain {
         }
         // The name of the chain determines its leaders. Tests depend on their order for four and for seven equal
         // validators.
-        genesis = new Genesis(new ChainId(Sha256.hash("test chain 284120".getBytes(StandardCharsets.UTF_8))), "test", true, new BlockTime(0), "hash", Duration.ofMillis(250), Duration.ofSeconds(1), epochDuration, new BlockLimits(1 << 20, 5_000), members);
+        genesis = new Genesis(
+                new ChainId(Sha256.hash("test chain 284120".getBytes(StandardCharsets.UTF_8))),
+                "test",
+                true,
+                new BlockTime(0),
+                "hash",
+                Duration.ofMillis(250),
+                Duration.ofSeconds(1),
+                epochDuration,
+                new BlockLimits(1 << 20, 5_000),
+                members);
         root = GenesisBlock.of(genesis, new LogApplication()).block();
         set = genesis.validators();
         schedule = schedule(root);

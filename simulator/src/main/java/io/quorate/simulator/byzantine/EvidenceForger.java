@@ -58,9 +58,7 @@ final class EvidenceForger implements Adversary {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
             Transaction accusation = self.transaction(
-                    salt++,
-                    newest.block().header().time().plus(LIFETIME),
-                    new SubmitEvidence(evidence).encode());
+                    salt++, newest.block().header().time().plus(LIFETIME), new SubmitEvidence(evidence).encode());
             self.sendToAll(new Message.TransactionsMessage(Optional.empty(), List.of(accusation)));
         }
     }

@@ -1,13 +1,13 @@
 package io.quorate.simulator.check;
 
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.ledger.ballots.Commitment;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;

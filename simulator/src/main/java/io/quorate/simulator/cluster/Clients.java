@@ -1,17 +1,17 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;

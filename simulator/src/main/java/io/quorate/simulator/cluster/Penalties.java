@@ -1,8 +1,8 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.chain.ChainQueries;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.types.BlockId;

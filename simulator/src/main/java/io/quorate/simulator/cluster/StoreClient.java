@@ -1,13 +1,13 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvFailures;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvResult;
-import io.quorate.ledger.Ledger;
 import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;

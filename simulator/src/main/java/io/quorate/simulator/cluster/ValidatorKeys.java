@@ -1,10 +1,10 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.Ledger;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
@@ -56,7 +56,18 @@ final class ValidatorKeys {
                     keys.account().publicKey().address(),
                     new VotingPower(scenario.powers().get(i))));
         }
-        this.genesis = new Genesis(new ChainId(Sha256.hash(("simulation " + scenario.seed()).getBytes(StandardCharsets.UTF_8))), "simulation", true, new BlockTime(GENESIS_MILLIS), votes.id(), Duration.ofMillis(scenario.chain().deltaMillis()), Duration.ofMillis(scenario.chain().blockIntervalMillis()), Duration.ofMillis(scenario.chain().epochMillis()), new BlockLimits(Math.max(MAX_BLOCK_BYTES, Limits.accusation(votes)), MAX_BLOCK_TRANSACTIONS), members).withModules(Ledger.SPECS);
+        this.genesis = new Genesis(
+                        new ChainId(Sha256.hash(("simulation " + scenario.seed()).getBytes(StandardCharsets.UTF_8))),
+                        "simulation",
+                        true,
+                        new BlockTime(GENESIS_MILLIS),
+                        votes.id(),
+                        Duration.ofMillis(scenario.chain().deltaMillis()),
+                        Duration.ofMillis(scenario.chain().blockIntervalMillis()),
+                        Duration.ofMillis(scenario.chain().epochMillis()),
+                        new BlockLimits(Math.max(MAX_BLOCK_BYTES, Limits.accusation(votes)), MAX_BLOCK_TRANSACTIONS),
+                        members)
+                .withModules(Ledger.SPECS);
     }
 
     /** The signer whose seed repeats the hash of a name. */

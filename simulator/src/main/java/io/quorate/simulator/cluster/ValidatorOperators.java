@@ -1,12 +1,12 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.ChainQueries;
-import io.quorate.chain.module.Operation;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import java.util.Optional;
@@ -71,7 +71,9 @@ final class ValidatorOperators {
         Signer later = world.keys().of(validator).later();
         byte[] statement = KeyProofs.rotation(
                 chain(), world.keys().of(validator).account().publicKey(), old.publicKey(), later.publicKey());
-        submit(validator, new StakingOperation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
+        submit(
+                validator,
+                new StakingOperation.RotateKey(later.publicKey(), old.sign(statement), later.sign(statement)));
     }
 
     private ChainId chain() {

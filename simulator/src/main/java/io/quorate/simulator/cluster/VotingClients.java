@@ -1,16 +1,16 @@
 package io.quorate.simulator.cluster;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.ballots.Commitment;
 import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.simulator.report;
 
-import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;

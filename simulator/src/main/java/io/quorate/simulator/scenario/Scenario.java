@@ -185,7 +185,8 @@ public record Scenario(
 
     /** This scenario with validators that sign with another scheme. */
     public Scenario withScheme(String scheme) {
-        ChainSettings signed = new ChainSettings(chain.deltaMillis(), chain.blockIntervalMillis(), chain.epochMillis(), scheme);
+        ChainSettings signed =
+                new ChainSettings(chain.deltaMillis(), chain.blockIntervalMillis(), chain.epochMillis(), scheme);
         return new Scenario(
                 seed,
                 powers,

@@ -8,6 +8,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.ledger.Ledger;
 import io.quorate.protocol.evidence.Offence;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -49,13 +50,24 @@ class CheckerTest {
 
     private static Genesis genesis() {
         SimulatedScheme scheme = new SimulatedScheme(1);
-        return new Genesis(CHAIN, "test", true, new BlockTime(1_000), scheme.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofHours(1), new BlockLimits(1 << 20, 1_000), IntStream.rangeClosed(0, LIAR)
-                        .mapToObj(i -> new Genesis.Member(
-                                "node " + i,
-                                scheme.named("validator " + i).publicKey(),
-                                scheme.named("account " + i).publicKey(),
-                                new VotingPower(1)))
-                        .toList()).withModules(Ledger.SPECS);
+        return new Genesis(
+                        CHAIN,
+                        "test",
+                        true,
+                        new BlockTime(1_000),
+                        scheme.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        Duration.ofHours(1),
+                        new BlockLimits(1 << 20, 1_000),
+                        IntStream.rangeClosed(0, LIAR)
+                                .mapToObj(i -> new Genesis.Member(
+                                        "node " + i,
+                                        scheme.named("validator " + i).publicKey(),
+                                        scheme.named("account " + i).publicKey(),
+                                        new VotingPower(1)))
+                                .toList())
+                .withModules(Ledger.SPECS);
     }
 
     private static BlockId id(int of) {

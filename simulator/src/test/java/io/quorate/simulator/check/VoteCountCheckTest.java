@@ -1,24 +1,24 @@
 package io.quorate.simulator.check;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.protocol.types.Bytes;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.merkle.MerkleTree;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
@@ -126,7 +126,8 @@ class VoteCountCheckTest {
     void aDecisionThatOpensTwiceIsFound() {
         DecisionRules rules = DecisionRules.ofFirst(2);
         done(ann, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2));
-        assertThatThrownBy(() -> done(ben, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2)))
+        assertThatThrownBy(() ->
+                        done(ben, new QuorumOperation.OpenDecision("tea", rules), new QuorumResult.Opened("tea", 2, 2)))
                 .hasMessageContaining("opens twice");
     }
 
@@ -134,11 +135,13 @@ class VoteCountCheckTest {
     void aRevealThatDiffersFromItsCommitmentIsFound() {
         Hash commitment = Commitment.of(CHAIN, "tea", "a", "yes", NONCE);
         done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 1));
-        assertThatThrownBy(() ->
-                        done(ann, new QuorumOperation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
+        assertThatThrownBy(() -> done(
+                        ann, new QuorumOperation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
                 .hasMessageContaining("did not commit itself to");
-        assertThatThrownBy(() ->
-                        done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 2)))
+        assertThatThrownBy(() -> done(
+                        ann,
+                        new QuorumOperation.CommitBallot("a", "tea", commitment),
+                        new QuorumResult.Committed("tea", 2)))
                 .hasMessageContaining("commits itself twice");
     }
 }

@@ -59,7 +59,18 @@ final class ExplorerChain {
                     SCHEME.named("account " + i).publicKey(),
                     new VotingPower(powers.get(i))));
         }
-        genesis = new Genesis(new ChainId(Sha256.hash("table".getBytes(StandardCharsets.UTF_8))), "table", true, new BlockTime(0), SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), epoch, new BlockLimits(1 << 20, 1_000), members).withModules(Ledger.SPECS);
+        genesis = new Genesis(
+                        new ChainId(Sha256.hash("table".getBytes(StandardCharsets.UTF_8))),
+                        "table",
+                        true,
+                        new BlockTime(0),
+                        SCHEME.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        epoch,
+                        new BlockLimits(1 << 20, 1_000),
+                        members)
+                .withModules(Ledger.SPECS);
         ledger = new SharedGenesis(Ledger.chain(genesis, SCHEME, SCHEME), genesis);
         Commit commit = GenesisBlock.of(genesis, ledger);
         root = commit.block();

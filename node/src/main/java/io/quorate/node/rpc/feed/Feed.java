@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.chain.ModuleSchemas;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.rpc.RpcConfig;
@@ -272,5 +273,9 @@ public final class Feed implements AutoCloseable {
     public void close() {
         List.copyOf(subscribers).forEach(each -> each.peer().close(GOING_AWAY, "the node stops"));
         thread.shutdownNow();
+    }
+
+    ModuleSchemas schemas() {
+        return node.chain().schemas();
     }
 }

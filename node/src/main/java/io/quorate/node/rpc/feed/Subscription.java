@@ -1,7 +1,7 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.RpcJson;
 import java.util.List;

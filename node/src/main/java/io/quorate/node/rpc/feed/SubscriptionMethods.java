@@ -1,17 +1,19 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.module.ModuleNames;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
+import io.quorate.protocol.types.Bytes;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +43,8 @@ public final class SubscriptionMethods {
             + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe from"
             + " the last height you saw.")
     CompletableFuture<RpcAnswer<Subscribed>> subscribe(
-            @Doc("what to send") @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions"})
+            @Doc("what to send")
+                    @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions", "events", "calls"})
                     String topic,
             @Doc("the first block to send; blocks that are final already are sent at once")
                     @Values(min = 0, max = Long.MAX_VALUE - 1, fallback = "the next block")
@@ -51,11 +54,12 @@ public final class SubscriptionMethods {
                     Optional<Bytes> sender,
             @Doc("for decisions: the topic of the only one to send") @Values(min = 1, max = 128)
                     Optional<String> decision,
+            @Doc("for events and calls, where it is required: the module's name") Optional<String> module,
             Arguments call)
             throws RpcException {
         Subscriber.Message message = message(call);
         Subscriber subscriber = message.subscriber();
-        Topic selected = topic(topic, sender, decision);
+        Topic selected = topic(topic, sender, decision, module);
         long height = feed.durable().number();
         long from = fromHeight.orElse(height + 1);
         if (from < feed.oldest().number()) {
@@ -86,13 +90,22 @@ public final class SubscriptionMethods {
         return RpcError.of(ErrorCode.TOO_MANY_SUBSCRIPTIONS, message).asException();
     }
 
-    private static Topic topic(String label, Optional<Bytes> sender, Optional<String> decision) throws RpcException {
+    private Topic topic(String label, Optional<Bytes> sender, Optional<String> decision, Optional<String> module)
+            throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
                     "sender", sender.isPresent() ? "belongs to transactions only" : "is required: whose transactions");
         }
         if (decision.isPresent() && !label.equals("decisions")) {
             throw Arguments.invalid("decision", "belongs to decisions only");
+        }
+        if (module.isPresent() != (label.equals("events") || label.equals("calls"))) {
+            throw Arguments.invalid("module", module.isPresent() ? "belongs to events and calls only" : "is required");
+        }
+        if (module.isPresent()) {
+            ModuleSchema<?, ?, ?, ?> schema =
+                    Arguments.valid("module", () -> ModuleNames.require(feed.schemas(), module.get()));
+            return label.equals("events") ? new Topic.Events(schema.name()) : new Topic.Calls(schema, feed.schemas());
         }
         return switch (label) {
             case "blocks" -> new Topic.Blocks();
@@ -101,7 +114,7 @@ public final class SubscriptionMethods {
             case "evidence" -> new Topic.Evidence();
             default ->
                 new Topic.Transactions(
-                        HexFormat.of().formatHex(sender.orElseThrow().toBytes()));
+                        HexFormat.of().formatHex(sender.orElseThrow().toBytes()), feed.schemas());
         };
     }
 

@@ -1,10 +1,14 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.api.json.Json;
-import io.quorate.chain.slashing.EvidenceRules;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.ledger.Ledger;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Signers;
@@ -56,16 +60,16 @@ sealed interface Topic {
         public List<ObjectNode> of(FinalBlock block) {
             return block.finalization()
                     .map(certificate -> {
-                        ObjectNode told = Json.object()
+                        ObjectNode json = Json.object()
                                 .put("id", block.block().id().toString())
                                 .put("epoch", certificate.round().epoch().number())
                                 .put("view", certificate.view().number());
-                        ArrayNode signers = told.putArray("signers");
+                        ArrayNode signers = json.putArray("signers");
                         Signers indexes = certificate.signers();
                         for (int i = indexes.nextAfter(-1); i >= 0; i = indexes.nextAfter(i)) {
                             signers.add(i);
                         }
-                        return List.of(told);
+                        return List.of(json);
                     })
                     .orElse(List.of());
         }
@@ -89,16 +93,73 @@ sealed interface Topic {
 
         @Override
         public List<ObjectNode> of(FinalBlock block) {
-            List<ObjectNode> told = new ArrayList<>();
+            List<ObjectNode> json = new ArrayList<>();
             for (Event event : block.events()) {
                 boolean wanted = event.name().startsWith(PREFIX)
                         && decision.map(topic -> topic.equals(event.fields().get("decision")))
                                 .orElse(true);
                 if (wanted) {
-                    told.add(told(event, NUMBERS));
+                    json.add(toJson(event, NUMBERS));
                 }
             }
-            return told;
+            return json;
+        }
+    }
+
+    /** The events that one module emits. */
+    record Events(String module) implements Topic {
+        @Override
+        public String label() {
+            return "events";
+        }
+
+        @Override
+        public List<ObjectNode> of(FinalBlock block) {
+            List<ObjectNode> selected = new ArrayList<>();
+            for (Event event : block.events()) {
+                if (event.name().startsWith(module + ".")) {
+                    ObjectNode json = Json.object().put("name", event.name());
+                    event.fields().forEach(json.putObject("fields")::put);
+                    selected.add(json);
+                }
+            }
+            return selected;
+        }
+    }
+
+    /** The successful calls of one module, with their results. */
+    record Calls(ModuleSchema<?, ?, ?, ?> module, ModuleSchemas schemas) implements Topic {
+        @Override
+        public String label() {
+            return "calls";
+        }
+
+        @Override
+        public List<ObjectNode> of(FinalBlock block) {
+            List<ObjectNode> selected = new ArrayList<>();
+            for (int i = 0; i < block.receipts().size(); i++) {
+                if (block.receipts().get(i) instanceof TransactionResult.Ok ok) {
+                    add(block.block().transactions().get(i), ok, selected);
+                }
+            }
+            return selected;
+        }
+
+        private void add(Transaction transaction, TransactionResult.Ok ok, List<ObjectNode> selected) {
+            for (int i = 0; i < ok.results().size(); i++) {
+                byte[] operation = transaction.operations().get(i);
+                if (Operation.isFor(module.name(), operation)) {
+                    ObjectNode json = Json.object()
+                            .put("txId", transaction.id().toString())
+                            .put("sender", transaction.sender().toHex());
+                    json.set(
+                            "call",
+                            ProtoJson.of(Encoding.decodeStrictly(
+                                    module.call(), Operation.envelope(operation).getCall())));
+                    selected.add(json.set(
+                            "result", ProtoJson.ofResult(schemas, ok.results().get(i))));
+                }
+            }
         }
     }
 
@@ -115,13 +176,13 @@ sealed interface Topic {
         public List<ObjectNode> of(FinalBlock block) {
             return block.events().stream()
                     .filter(event -> event.name().equals(EvidenceRules.VALIDATOR_SLASHED))
-                    .map(event -> told(event, NUMBERS))
+                    .map(event -> toJson(event, NUMBERS))
                     .toList();
         }
     }
 
     /** The outcomes of one sender's transactions. */
-    record Transactions(String sender) implements Topic {
+    record Transactions(String sender, ModuleSchemas schemas) implements Topic {
         @Override
         public String label() {
             return "transactions";
@@ -129,7 +190,7 @@ sealed interface Topic {
 
         @Override
         public List<ObjectNode> of(FinalBlock block) {
-            List<ObjectNode> told = new ArrayList<>();
+            List<ObjectNode> json = new ArrayList<>();
             List<Transaction> transactions = block.block().transactions();
             for (int i = 0; i < transactions.size(); i++) {
                 Transaction transaction = transactions.get(i);
@@ -140,33 +201,34 @@ sealed interface Topic {
                     if (i < block.receipts().size()) {
                         receipt(block.receipts().get(i), one);
                     }
-                    told.add(one);
+                    json.add(one);
                 }
             }
-            return told;
+            return json;
         }
 
-        private static void receipt(TransactionResult receipt, ObjectNode told) {
-            told.put("ok", receipt instanceof TransactionResult.Ok);
+        private void receipt(TransactionResult receipt, ObjectNode json) {
+            json.put("ok", receipt instanceof TransactionResult.Ok);
             if (receipt instanceof TransactionResult.Failed failed) {
-                told.put("operation", failed.operation())
-                        .put("module", failed.module()).put("code", failed.code())
-                        .put("message", Ledger.SCHEMAS.message(failed));
+                json.put("operation", failed.operation())
+                        .put("module", failed.module())
+                        .put("code", failed.code())
+                        .put("message", schemas.message(failed));
             }
         }
     }
 
-    private static ObjectNode told(Event event, Set<String> numbers) {
-        ObjectNode told = Json.object().put("name", event.name());
+    private static ObjectNode toJson(Event event, Set<String> numbers) {
+        ObjectNode json = Json.object().put("name", event.name());
         event.fields().forEach((field, value) -> {
             // The key "name" is taken by the event's own name, so the validator's name gets another.
             String name = field.equals("name") ? "validator" : field;
             if (numbers.contains(name) && value.matches("[0-9]{1,40}")) {
-                told.put(name, new BigInteger(value));
+                json.put(name, new BigInteger(value));
             } else {
-                told.put(name, value);
+                json.put(name, value);
             }
         });
-        return told;
+        return json;
     }
 }

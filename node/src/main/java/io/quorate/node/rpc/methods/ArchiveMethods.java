@@ -1,25 +1,22 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ChainAnswers.Certificates;
+import io.quorate.api.rpc.ChainAnswers.FirstBlock;
+import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
-import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Round;
-import io.quorate.protocol.types.View;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The methods that {@code quorate forensics} calls: the start of each epoch, and the archived certificates. */
 final class ArchiveMethods {
@@ -34,28 +31,6 @@ final class ArchiveMethods {
     ArchiveMethods(NodeService node) {
         this.node = node;
     }
-
-    private record FirstBlock(
-            @Doc("the epoch") Epoch epoch,
-
-            @Doc("height of the last block before the epoch")
-            Height height,
-
-            @Doc("its id") BlockId blockId,
-
-            @Doc("its block time, in milliseconds since 1970")
-            BlockTime timeMillis,
-
-            @Doc("hash of the validator set, as in block headers")
-            Hash validatorsHash,
-
-            @Doc("the validator set, in its stored form") Bytes validators,
-
-            @Doc("header of that block, which contains the set's hash")
-            Optional<Bytes> header,
-
-            @Doc("finalization certificate of that block, in its stored form")
-            Optional<Bytes> finalization) {}
 
     @RpcFunction(value = "chain.epoch", errors = ErrorCode.NOT_FOUND)
     @Doc("The start of an epoch: the block it follows, and its validator set.")
@@ -75,15 +50,6 @@ final class ArchiveMethods {
                         .finalization(start.height())
                         .map(finalization -> Bytes.of(StoredForms.encode(finalization))));
     }
-
-    private record Certificates(
-            @Doc("in the order of their rounds") List<StoredCertificate> certificates) {}
-
-    private record StoredCertificate(
-            @Doc("epoch of the votes") Epoch epoch,
-            @Doc("view of the votes") View view,
-            @Doc("notarize, nullify or finalize") String kind,
-            @Doc("the certificate, in its stored form") Bytes certificate) {}
 
     @RpcFunction("consensus.certificates")
     @Doc("The certificates of all kinds that this node has stored for the last 24 hours of block time, starting"

@@ -1,33 +1,27 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.node.rpc.Arguments;
 import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ChainAnswers.BlockPage;
+import io.quorate.api.rpc.ChainAnswers.Finalization;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.ChainAnswers.Header;
+import io.quorate.api.rpc.ChainAnswers.TransactionLine;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** The methods {@code chain.head}, {@code chain.block} and {@code chain.certificate}: final blocks and their certificates. */
 final class ChainMethods {
@@ -43,53 +37,6 @@ final class ChainMethods {
         this.node = node;
     }
 
-    private record Header(
-            @Doc("its height") Height height,
-            @Doc("its id") BlockId id,
-            @Doc("the id of the block before it") BlockId parentId,
-            @Doc("the epoch it was proposed in") Epoch epoch,
-            @Doc("the index of its first proposer") ValidatorIndex proposer,
-            @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
-            @Doc("how many transactions it holds") int transactionCount,
-
-            @Doc("how many operations the transactions hold together")
-            int operationCount,
-
-            @Doc("length of the transactions in bytes") int bodyBytes,
-            @Doc("Merkle root of its transactions") Hash transactionsRoot,
-            @Doc("Merkle root of their receipts") Hash receiptsRoot,
-            @Doc("root of the state after it") Hash stateRoot,
-            @Doc("hash of the set that finalizes it") Hash validatorsHash,
-            @Doc("hash of the next set") Hash nextValidatorsHash,
-
-            @Doc("the header's canonical bytes, which the id hashes")
-            Bytes header) {
-        static Header of(BlockHeader header) {
-            return new Header(
-                    header.height(),
-                    header.id(),
-                    header.parent(),
-                    header.epoch(),
-                    header.proposer(),
-                    header.time(),
-                    header.transactionCount(),
-                    header.operationCount(),
-                    header.bodySize(),
-                    header.transactionsRoot(),
-                    header.receiptsRoot(),
-                    header.stateRoot(),
-                    header.validators(),
-                    header.nextValidators(),
-                    Bytes.of(header.toBytes()));
-        }
-    }
-
-    private record Head(
-            Header header,
-
-            @Doc("the height from which on all blocks are stored: see node.prune")
-            Height oldestHeight) {}
-
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND)
     @Doc("The header of the highest finalized block, and the height from which on all blocks are stored.")
     Head head() throws RpcException {
@@ -97,16 +44,6 @@ final class ChainMethods {
                 Header.of(orNotFound(node.durable(), node.blocks()::header)),
                 node.blocks().oldest());
     }
-
-    private record BlockPage(
-            Header header,
-            @Doc("the requested page of its transactions") List<TransactionLine> transactions) {}
-
-    private record TransactionLine(
-            @Doc("its id") TransactionId id,
-            @Doc("the key that signed it") PublicKey sender,
-            @Doc("its length") int bytes,
-            @Doc("whether it succeeded") Optional<Boolean> ok) {}
 
     @RpcFunction(value = "chain.block", errors = ErrorCode.NOT_FOUND)
     @Doc("A finalized block, by its height or its id (exactly one of them).")
@@ -164,41 +101,6 @@ final class ChainMethods {
         return oldest.isAfter(height)
                 ? "block " + height + " was removed here: ask a node that keeps it; from " + oldest + " on all are here"
                 : "no block is final at height " + height + "; the head is at " + node.durable();
-    }
-
-    private record Finalization(
-            @Doc("the requested height") Height height,
-
-            @Doc("the height of the block that is certified")
-            Height certifiedHeight,
-
-            @Doc("its id") BlockId blockId,
-            @Doc("the epoch of the votes") Epoch epoch,
-            @Doc("the view of the votes") View view,
-            @Doc("the parent view in the votes") View parentView,
-            @Doc("the size of the validator set") int validators,
-
-            @Doc("indexes of the validators that signed, in set order")
-            List<Integer> signers,
-
-            @Doc("their signatures, in the same order") List<Signature> signatures) {
-        static Finalization of(Height height, Height certified, Certificate certificate) {
-            return new Finalization(
-                    height,
-                    certified,
-                    certificate.subject().block(),
-                    certificate.round().epoch(),
-                    certificate.view(),
-                    certificate.subject().parentView(),
-                    certificate.signers().setSize(),
-                    IntStream.iterate(
-                                    certificate.signers().nextAfter(-1),
-                                    index -> index >= 0,
-                                    certificate.signers()::nextAfter)
-                            .boxed()
-                            .toList(),
-                    certificate.signatures());
-        }
     }
 
     @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND)

@@ -1,31 +1,31 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.Bytes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,12 +37,14 @@ import java.util.concurrent.CompletableFuture;
  * when they are revealed.
  */
 final class DecisionMethods {
+    private final InstanceCalls instances;
     private final SignedCalls calls;
     private final Signer account;
     private final StateReads reads;
     private final RevealGate gate;
 
-    DecisionMethods(SignedCalls calls, Signer account, StateReads reads, RevealGate gate) {
+    DecisionMethods(InstanceCalls instances, SignedCalls calls, Signer account, StateReads reads, RevealGate gate) {
+        this.instances = instances;
         this.calls = calls;
         this.account = account;
         this.reads = reads;
@@ -180,7 +182,7 @@ final class DecisionMethods {
         CommonFields.checkInstance(instanceId);
         Operation operation =
                 Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instanceId, decision, commitment));
-        return calls.send(calls.prepare(instanceId, operation), done -> done)
+        return calls.send(instances.prepare(instanceId, operation), done -> done)
                 .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
 
@@ -210,16 +212,9 @@ final class DecisionMethods {
         Operation operation =
                 Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instanceId, decision, value, nonce));
         gate.check(decision);
-        return calls.send(calls.prepare(instanceId, operation), done -> done)
+        return calls.send(instances.prepare(instanceId, operation), done -> done)
                 .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
-
-    /** The result of a call that changes a decision: its new state. */
-    private record Changed(
-            @Doc("the decision's state") DecisionJson decision,
-            @Doc("height of the block with the transaction") Height height,
-            @Doc("id of the transaction") TransactionId txId,
-            @Doc(AsOf.DOC) AsOf asOf) {}
 
     private CompletableFuture<RpcAnswer<Changed>> changed(String topic, RpcAnswer<Executed> sent, Caller caller) {
         if (!(sent instanceof RpcAnswer.Result<Executed> written)) {

@@ -1,27 +1,24 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.slashing.Slash;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ConsensusAnswers.Faults;
+import io.quorate.api.rpc.ConsensusAnswers.Penalty;
+import io.quorate.api.rpc.ConsensusAnswers.Pending;
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.slashing.RecordedEvidence;
-import io.quorate.api.json.Doc;
+import io.quorate.chain.slashing.Slash;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;
-import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,39 +31,6 @@ final class EvidenceMethods {
         this.node = node;
         this.names = names;
     }
-
-    private record Faults(
-            @Doc("evidence that is not on chain yet") List<Pending> pending,
-            @Doc("total number of penalties") long penaltyCount,
-            @Doc("the penalties of this page, newest first") List<Penalty> penalties) {}
-
-    private record Pending(
-            @Doc("epoch of the fault") Epoch epoch,
-            @Doc("view of the fault") View view,
-
-            @Doc("the validators at fault, in the set of that epoch")
-            List<Members.Validator> validators,
-
-            @Doc("kind of fault") String reason,
-            @Doc("the proof in words") String proof,
-            @Doc("the proof, which can be verified offline") Bytes bytes) {}
-
-    private record Penalty(
-            @Doc("the account that lost stake") PublicKey account,
-            @Doc("its consensus key at that time") PublicKey publicKey,
-            @Doc("its name, if it has one") Optional<String> name,
-            @Doc("kind of fault") String reason,
-            @Doc("epoch of the fault") Epoch epoch,
-            @Doc("view of the fault") View view,
-            @Doc("lost stake") VotingPower penalty,
-            @Doc("remaining stake") VotingPower stakeLeft,
-            @Doc("the evidence's hash") Hash evidence,
-            @Doc("the block that contains it") Height height,
-            @Doc("that block's time") BlockTime timeMillis,
-            @Doc("the transaction that contains it") TransactionId txId,
-
-            @Doc("the evidence, which can be verified offline, if it was asked for and its block is stored")
-            Optional<Bytes> bytes) {}
 
     @RpcFunction("consensus.evidence")
     @Doc("Proven faults of validators: pending evidence that is not on chain yet, and the penalties on chain.")
@@ -125,14 +89,14 @@ final class EvidenceMethods {
     }
 
     /** Looks the accused up in the validator set of the fault's epoch, which may differ from the current one. */
-    private List<Members.Validator> accused(ReplicaSnapshot now, Evidence evidence) {
+    private List<NamedValidator> accused(ReplicaSnapshot now, Evidence evidence) {
         Epoch epoch = evidence.round().epoch();
         Optional<ValidatorSet> set = epoch.equals(now.epoch().epoch())
                 ? Optional.of(now.epoch().set())
                 : node.blocks().epoch(epoch).map(EpochStart::set);
         return evidence.accused().stream()
                 .map(accused -> set.map(known -> names.one(known, accused))
-                        .orElseGet(() -> new Members.Validator(accused, Optional.empty())))
+                        .orElseGet(() -> new NamedValidator(accused, Optional.empty())))
                 .toList();
     }
 

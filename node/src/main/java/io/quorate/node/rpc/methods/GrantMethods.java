@@ -1,18 +1,20 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.ConsensusAnswers.GrantState;
+import io.quorate.api.rpc.ConsensusAnswers.Voter;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.Grant;
 import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.chain.ChainQueries;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Validator;
@@ -20,7 +22,6 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The method {@code consensus.grant}: who has signed a grant of stake, and whose signatures are missing. */
@@ -31,36 +32,6 @@ final class GrantMethods {
     GrantMethods(NodeService node, StateReads reads) {
         this.node = node;
         this.reads = reads;
-    }
-
-    private record GrantState(
-            @Doc("the account that gets the stake") PublicKey account,
-            @Doc("the additional stake") VotingPower amount,
-
-            @Doc("whether a quorum has signed, so that the account has the stake")
-            boolean executed,
-
-            @Doc("power of the validators that have signed, before the execution")
-            VotingPower power,
-
-            @Doc("power that a quorum needs") VotingPower quorumPower,
-
-            @Doc("validators that have signed; empty after the execution")
-            List<Voter> signed,
-
-            @Doc("validators that have not signed; empty after the execution")
-            List<Voter> missing,
-
-            @Doc(AsOf.DOC) AsOf asOf) {}
-
-    private record Voter(
-            @Doc("its name, if it has one") Optional<String> name,
-            @Doc("its account key") PublicKey account,
-            @Doc("its voting power") VotingPower power) {
-        static Voter of(Validator validator, ValidatorAccount account) {
-            return new Voter(
-                    Optional.of(account.name()).filter(name -> !name.isEmpty()), account.account(), validator.power());
-        }
     }
 
     @RpcFunction(

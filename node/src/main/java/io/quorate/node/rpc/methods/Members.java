@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.ValidatorNames;
-import io.quorate.api.json.Doc;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;
@@ -14,24 +14,20 @@ import java.util.stream.Stream;
 
 /** Names validators in results: by their index in the set, and by their name. */
 record Members(ValidatorNames names) {
-    /** A validator in a result. */
-    record Validator(
-            @Doc("its index in the set") ValidatorIndex index,
-            @Doc("its name, if it has one") Optional<String> name) {}
 
-    List<Validator> all(ValidatorSet set, Predicate<ValidatorIndex> which) {
+    List<NamedValidator> all(ValidatorSet set, Predicate<ValidatorIndex> which) {
         return set.indexes().stream()
                 .filter(which)
                 .map(index -> one(set, index))
                 .toList();
     }
 
-    Validator one(ValidatorSet set, ValidatorIndex index) {
-        return new Validator(index, name(set.get(index).key()));
+    NamedValidator one(ValidatorSet set, ValidatorIndex index) {
+        return new NamedValidator(index, name(set.get(index).key()));
     }
 
     /** Those of some validators that have or had one of these keys. A validator keeps its name when it rotates. */
-    List<Validator> ownersOf(Stream<PublicKey> keys, List<Validator> among) {
+    List<NamedValidator> ownersOf(Stream<PublicKey> keys, List<NamedValidator> among) {
         Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toUnmodifiableSet());
         return among.stream()
                 .filter(one -> one.name().filter(owners::contains).isPresent())

@@ -39,16 +39,17 @@ public final class Methods {
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
         VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
         SignedCalls calls =
-                new SignedCalls(node, keys, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
+                new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
         RevealGate gate = new RevealGate(node);
         Members names = new Members(node.names());
         return Stream.of(
                         new RegisterMethods(node, reads, keys, calls),
-                        new VoteMethods(calls),
-                        new DecisionMethods(calls, keys.account(), reads, gate),
+                        new VoteMethods(new InstanceCalls(node, keys), calls),
+                        new DecisionMethods(new InstanceCalls(node, keys), calls, keys.account(), reads, gate),
                         new StateMethods(node, reads),
                         new ValueMethods(reads, keys.account(), calls),
                         new TransactionMethods(node, submitter, timeout, gate, reads, lookup),
+                        new ModuleMethods(node, reads, keys.account(), calls),
                         new ChainMethods(node),
                         new ArchiveMethods(node),
                         new ReceiptMethods(

@@ -1,21 +1,23 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.NodeAnswers.Added;
+import io.quorate.api.rpc.NodeAnswers.Banned;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code net.*}: lists, adds and bans peers. */
@@ -30,13 +32,6 @@ final class PeerMethods {
         this.workers = workers;
     }
 
-    private record Added(
-            @Doc("whether it is dialled; net.peers shows whether it is connected. False if it is this node itself,"
-                    + " the address is known already, or there are too many")
-            boolean added,
-
-            @Doc("its peer id") PeerId id) {}
-
     @RpcFunction(value = "net.addPeer", unsafe = true)
     @Doc("Adds a peer that this node dials whenever it is not connected, until the node stops.")
     CompletableFuture<RpcAnswer<Added>> addPeer(
@@ -50,10 +45,6 @@ final class PeerMethods {
                 .thenApplyAsync(added -> new RpcAnswer.Result<>(new Added(added, peer)), workers::finish);
     }
 
-    private record Banned(
-            @Doc("false if the peer is reserved") boolean banned,
-            @Doc("its peer id") PeerId id) {}
-
     @RpcFunction(value = "net.ban", unsafe = true)
     @Doc("Disconnects a peer and refuses its connections for a time; reserved peers are never banned.")
     Banned ban(
@@ -64,48 +55,24 @@ final class PeerMethods {
         return new Banned(node.ban(id, Duration.ofSeconds(seconds)), id);
     }
 
-    private record Peers(
-            @Doc("number of connected peers") int count,
-            @Doc("the connected peers") List<Peer> peers) {}
-
-    private record Peer(
-            @Doc("its peer id") PeerId id,
-            @Doc("its address") String address,
-
-            @Doc("inbound if the peer dialled this node") @Values(oneOf = {"inbound", "outbound"})
-            String direction,
-
-            @Doc("its name, if it is a validator") Optional<String> validator,
-            @Doc("its consensus key") Optional<PublicKey> validatorKey,
-
-            @Doc("time since it last sent anything; an idle peer does every 5 s")
-            long silentMillis,
-
-            @Doc("the highest final block it has reported") long finalizedHeight,
-            @Doc("bytes received from it") long bytesIn,
-            @Doc("bytes sent to it") long bytesOut,
-
-            @Doc("points for misbehaviour; they halve every ten minutes, and a peer with 100 is banned")
-            int faultPoints) {
-        static Peer of(PeerSummary peer) {
-            return new Peer(
-                    peer.id(),
-                    peer.address(),
-                    peer.inbound() ? "inbound" : "outbound",
-                    peer.validator(),
-                    peer.key(),
-                    peer.silence().toMillis(),
-                    peer.finalizedHeight(),
-                    peer.bytesIn(),
-                    peer.bytesOut(),
-                    peer.faultPoints());
-        }
-    }
-
     @RpcFunction("net.peers")
     @Doc("The connected peers.")
     Peers peers() {
-        List<Peer> peers = node.peers().stream().map(Peer::of).toList();
+        List<Peer> peers = node.peers().stream().map(PeerMethods::peerOf).toList();
         return new Peers(peers.size(), peers);
+    }
+
+    private static Peer peerOf(PeerSummary peer) {
+        return new Peer(
+                peer.id(),
+                peer.address(),
+                peer.inbound() ? "inbound" : "outbound",
+                peer.validator(),
+                peer.key(),
+                peer.silence().toMillis(),
+                peer.finalizedHeight(),
+                peer.bytesIn(),
+                peer.bytesOut(),
+                peer.faultPoints());
     }
 }

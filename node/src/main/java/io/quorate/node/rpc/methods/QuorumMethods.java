@@ -1,17 +1,23 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
+import io.quorate.api.rpc.ConsensusAnswers.DiskProblem;
+import io.quorate.api.rpc.ConsensusAnswers.FloodingValidator;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Quorums;
+import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
+import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.observe.LeaderClocks;
 import io.quorate.node.observe.PeerSummary;
 import io.quorate.node.observe.Progress;
 import io.quorate.node.observe.WaitingText;
-import io.quorate.api.json.Doc;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.replica.ReplicaSnapshot;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -39,25 +45,6 @@ final class QuorumMethods {
         this.clock = clock;
     }
 
-    private record Quorums(
-            @Doc("number of nodes, n") long activeNodes,
-
-            @Doc("votes that decide by majority: floor(n/2) + 1")
-            long minimum,
-
-            @Doc("floor(3n/4) + 1") long optimal,
-
-            @Doc("votes that make a block final: ceil(2n/3)")
-            VotingPower finality,
-
-            @Doc("how many may be offline while blocks still become final")
-            long toleratedCrashes,
-
-            @Doc("how many may be Byzantine: the largest f with 3f < n")
-            VotingPower toleratedByzantine,
-
-            @Doc("timeout of a view that starts now") long expectedTimeoutMillis) {}
-
     @RpcFunction("consensus.quorum")
     @Doc("The quorum calculator: for a number of nodes with equal power, how many make a quorum and how many may fail.")
     Quorums quorum(
@@ -78,99 +65,6 @@ final class QuorumMethods {
                 snapshot.viewTimer().toMillis());
     }
 
-    private record Health(
-            @Doc("whether the node follows the chain, and knows of no damage in its database")
-            boolean healthy,
-
-            @Doc("why the node is not healthy") Optional<String> reason,
-
-            @Doc("following the chain, not catching up, and signing if it is a validator")
-            boolean ready,
-
-            @Doc("whether new blocks become final; false while this node catches up on old ones")
-            boolean finalizing,
-
-            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED, DISK_STALLED or STOPPED")
-            String progress,
-
-            @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
-            String signing,
-
-            @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")
-            String phase,
-
-            @Doc("what the view waits for, in words") String waitingFor,
-            @Doc("height of the highest final block") Height finalizedHeight,
-            @Doc("its block time") BlockTime finalizedTimeMillis,
-
-            @Doc("time since then by most validators' clocks, at least 0")
-            long sinceFinalizedMillis,
-
-            @Doc("views entered since the last finality") long viewsSinceFinality,
-            @Doc("connected peers") int peers,
-            @Doc("total power of the set, W") VotingPower totalPower,
-
-            @Doc("power of the connected validators, including this node")
-            VotingPower connectedPower,
-
-            @Doc("power that a quorum needs") VotingPower quorumPower,
-
-            @Doc("whether the connected validators are a quorum")
-            boolean quorumConnected,
-
-            @Doc("validators that are not connected, or from which nothing comes")
-            List<Members.Validator> notConnected,
-
-            @Doc("those of them that this node has banned") List<BannedValidator> banned,
-
-            @Doc("those of them whose node is connected, but with another key than the chain names")
-            List<Members.Validator> wrongKey,
-
-            @Doc("validators that are connected and do not vote, though others do")
-            List<SilentValidator> notVoting,
-
-            @Doc("validators that send this node far more signatures than the chain needs")
-            List<FloodingValidator> flooding,
-
-            @Doc("how far this machine's clock is ahead of most validators'")
-            long clockAheadMillis,
-
-            @Doc("other validators whose clocks are wrong") List<WrongClock> wrongClocks,
-
-            @Doc("damage in this node's database, and a stall of its disk now or in the last 10 minutes")
-            List<DiskProblem> disk,
-
-            @Doc("the height that this node is catching up to")
-            Optional<Long> syncTarget) {}
-
-    private record DiskProblem(
-            @Doc("what is wrong, in words") String problem,
-            @Doc("what to do") String remedy) {}
-
-    private record SilentValidator(
-            Members.Validator member,
-
-            @Doc("time since its last vote, or since this node expected the first")
-            long silentMillis) {}
-
-    private record FloodingValidator(
-            Members.Validator member,
-            @Doc("the peer ids of its connected nodes") List<PeerId> peers,
-
-            @Doc("signatures in its recent messages, per second")
-            long signaturesPerSecond) {}
-
-    private record BannedValidator(
-            Members.Validator member,
-            @Doc("the peer id of its node") PeerId peer,
-            @Doc("time until the ban ends") long leftMillis) {}
-
-    private record WrongClock(
-            Members.Validator member,
-
-            @Doc("how far its clock is ahead of most validators'")
-            long aheadMillis) {}
-
     @RpcFunction("consensus.health")
     @Doc("Whether blocks become final; if not, what the node waits for, which validators are not connected"
             + " or do not vote, and whose clock is wrong.")
@@ -183,7 +77,7 @@ final class QuorumMethods {
                 .flatMap(peer -> peer.key().stream())
                 .collect(Collectors.toUnmodifiableSet());
         VotingPower power = VotingPower.NONE;
-        List<Members.Validator> absent = new ArrayList<>();
+        List<NamedValidator> absent = new ArrayList<>();
         List<BannedValidator> banned = new ArrayList<>();
         List<SilentValidator> silent = new ArrayList<>();
         for (ValidatorIndex index : set.indexes()) {

@@ -1,24 +1,24 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.chain.window.Absence;
-import io.quorate.chain.window.TransactionWindow;
+import io.quorate.api.json.Values;
+import io.quorate.api.module.ModuleNames;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.api.rpc.ChainAnswers.KeyProof;
+import io.quorate.api.rpc.ChainAnswers.ReceiptForm;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.module.Table;
+import io.quorate.chain.window.Absence;
+import io.quorate.chain.window.TransactionWindow;
+import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.BlockStore.Location;
@@ -27,12 +27,11 @@ import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.receipt.ReceiptBuilder;
 import io.quorate.protocol.receipt.ReceiptBuilder.Built;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -55,22 +54,6 @@ final class ReceiptMethods {
         this.permits = new Semaphore(atATime);
     }
 
-    /** The form that {@link ReceiptJson} writes. */
-    private record ReceiptForm(
-            @Doc("quorate-receipt-1") String format,
-            @Doc("the claim, with its Merkle proof") ObjectNode claim,
-
-            @Doc("headers from the claim's block to the parent of the certified one")
-            ArrayNode descent,
-
-            @Doc("the trusted block, if it is not genesis") Optional<ObjectNode> checkpoint,
-
-            @Doc("certified headers with their certificates and sets")
-            ArrayNode steps,
-
-            @Doc("digest of the other members, to detect damage")
-            Hash seal) {}
-
     @RpcFunction(
             value = "chain.receipt",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
@@ -79,7 +62,8 @@ final class ReceiptMethods {
             + " exactly one of the first three.")
     CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
-            @Doc("the key") @Values(min = 1, max = 256) Optional<String> key,
+            @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
+                    Optional<String> key,
             @Doc("the transaction's id") Optional<TransactionId> tx,
             @Doc("the transaction's expiry: if none of this id was executed, that is shown, from a minute or two"
                             + " after the expiry until ten minutes after it")
@@ -88,8 +72,16 @@ final class ReceiptMethods {
             @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
                     Optional<Height> from,
             ReadOptions options,
+            @Doc("with key: the table of a module that has it, as module/table") Optional<String> table,
             Arguments call)
             throws RpcException {
+        if (table.isPresent()) {
+            if (key.isEmpty()) {
+                throw Arguments.invalid("key", "is required with \"table\"");
+            }
+            var unused = Arguments.valid(
+                    "table", () -> ModuleNames.requireTable(node.chain().schemas(), table.get()));
+        }
         if (Stream.of(decision, key, tx).filter(Optional::isPresent).count() != 1) {
             throw Arguments.invalid(
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
@@ -106,7 +98,7 @@ final class ReceiptMethods {
                     call.caller(),
                     limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
-        String kind = key.isPresent() ? LedgerEntries.KEY : LedgerEntries.DECISION;
+        String kind = key.isPresent() ? table.orElse(LedgerEntries.KEY) : LedgerEntries.DECISION;
         String name = key.or(() -> decision).orElseThrow();
         StateKey stateKey = key(kind, name);
         return reads.read(
@@ -206,7 +198,7 @@ final class ReceiptMethods {
 
     private StateKey key(String kind, String name) throws RpcException {
         return Arguments.valid(
-                kind,
+                kind.equals(LedgerEntries.DECISION) ? kind : LedgerEntries.KEY,
                 () -> entries.key(kind, name)
                         .orElseThrow(() -> new IllegalArgumentException("there can be none of this name")));
     }
@@ -222,23 +214,6 @@ final class ReceiptMethods {
         throw StateReads.stale("no certificate is stored yet for block " + height)
                 .asException();
     }
-
-    private record KeyProof(
-            @Doc("the key") String key,
-            @Doc("height of the block with this state") Height height,
-            @Doc("its id") BlockId blockId,
-            @Doc("the root in its header") Hash stateRoot,
-            @Doc("key of the entry in the state") Bytes stateKey,
-            @Doc("whether there is an entry") boolean present,
-            @Doc("its bytes, if there is one") Optional<byte[]> entry,
-
-            @Doc("the hashes beside the path, from the root down") @Values(max = SparseMerkleProof.MAX_DEPTH)
-            List<Hash> siblings,
-
-            @Doc("if another leaf is at the key's position: its keyHash and valueHash")
-            Optional<ObjectNode> other,
-
-            @Doc(AsOf.DOC) AsOf asOf) {}
 
     @RpcFunction(
             value = "kv.prove",

@@ -1,24 +1,22 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.quorum.QuorumFailures;
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Registered;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.InstanceView;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.node.observe.NodeSigning;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -35,12 +33,6 @@ final class RegisterMethods {
         this.keys = keys;
         this.calls = calls;
     }
-
-    private record Registered(
-            @Doc("true") boolean registered,
-            @Doc("the key that votes for the instance") PublicKey publicKey,
-            @Doc("height of the block with the transaction") Height height,
-            @Doc("id of the transaction") TransactionId txId) {}
 
     @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true)
     @Doc("Registers an instance under a key that this node creates for it. Repeating the call changes nothing.")
@@ -78,6 +70,11 @@ final class RegisterMethods {
                 signer,
                 new QuorumOperation.RegisterInstance(instanceId),
                 done -> new Registered(
-                        true, ((QuorumResult.Registered) done.result()).publicKey(), done.height(), done.id()));
+                        true,
+                        ((QuorumResult.Registered)
+                                        QuorumResult.decode(done.result().toBytes()))
+                                .publicKey(),
+                        done.height(),
+                        done.id()));
     }
 }

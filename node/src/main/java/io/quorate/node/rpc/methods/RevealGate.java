@@ -1,15 +1,15 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.chain.store.TableReader;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.quorum.QuorumFailures;
-import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableReader;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Decisions;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;

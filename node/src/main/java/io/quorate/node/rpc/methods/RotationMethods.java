@@ -1,15 +1,15 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.NodeAnswers.Rotated;
+import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.FailureReason;
+import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.ChainQueries;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -17,7 +17,6 @@ import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
 import java.util.concurrent.CompletableFuture;
 
 /** The method {@code node.rotateKey}: replaces the key of this node's validator while the node runs. */
@@ -31,12 +30,6 @@ final class RotationMethods {
         this.account = account;
         this.calls = calls;
     }
-
-    private record Rotated(
-            @Doc("the new consensus key") PublicKey publicKey,
-            @Doc("the epoch from which on it votes") Epoch epoch,
-            @Doc("height of the block with the transaction") Height height,
-            @Doc("id of the transaction") TransactionId txId) {}
 
     @RpcFunction(value = "node.rotateKey", signed = true)
     @Doc("Replaces the key of this node's validator from the next epoch on. The node makes the new key and keeps it.")
@@ -57,7 +50,8 @@ final class RotationMethods {
         // Stored and held before the chain learns of it, so that no vote is missed.
         Signer next = node.votingKeys()
                 .next()
-                .orElseThrow(() -> refused(StakingFailures.INVALID_KEY, "everybody knows the development keys: they stay"));
+                .orElseThrow(
+                        () -> refused(StakingFailures.INVALID_KEY, "everybody knows the development keys: they stay"));
         byte[] statement =
                 KeyProofs.rotation(node.genesis().chain(), account.publicKey(), old.publicKey(), next.publicKey());
         return calls.send(

@@ -1,20 +1,16 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.chain.Chain;
-import io.quorate.ledger.quorum.QuorumFailures;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.ledger.Ledger;
-import io.quorate.ledger.LedgerQueries;
 import io.quorate.chain.module.Operation;
-import io.quorate.chain.module.Result;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
-import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.mempool.Admission;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -34,13 +30,12 @@ import java.util.function.Function;
  * operations of one call are admitted by the {@link CircuitBreaker} and submitted together.
  */
 final class SignedCalls {
-    static final String OPEN_CIRCUIT = "the node could not carry the last calls: try again within 30 s";
+    static final String OPEN_CIRCUIT = "circuit breaker open: the last calls did not become final. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
 
     private final NodeService node;
-    private final InstanceKeys keys;
     private final TransactionSubmitter submitter;
     private final TransactionLookup lookup;
     private final Duration timeout;
@@ -49,14 +44,12 @@ final class SignedCalls {
 
     SignedCalls(
             NodeService node,
-            InstanceKeys keys,
             TransactionSubmitter submitter,
             TransactionLookup lookup,
             Duration timeout,
             CircuitBreaker breaker,
             VoteRates rates) {
         this.node = node;
-        this.keys = keys;
         this.submitter = submitter;
         this.lookup = lookup;
         this.timeout = timeout;
@@ -76,38 +69,29 @@ final class SignedCalls {
     /** What became of an operation. */
     sealed interface Outcome {}
     /** The operation succeeded in a final block. */
-    record Executed(Result result, Height height, TransactionId id) implements Outcome {}
+    record Executed(Bytes result, Height height, TransactionId id) implements Outcome {}
     /** The operation was not sent, failed, or is not final in time. */
     record Failed(RpcError error) implements Prepared, Outcome {}
     /** The operation was not sent, because the circuit is open. */
     record CircuitOpen() implements Outcome {}
-    /**
-     * Adds the key of an instance to an operation. This is slow if the key has to be read and decrypted first.
-     *
-     * @throws RpcException if the node has no such key
-     */
-    Ready prepare(String instance, Operation operation) throws RpcException {
-        Optional<Signer> key = keys.find(instance);
-        if (key.isPresent()) {
-            return new Ready(Optional.of(instance), key.get(), operation);
-        }
-        boolean elsewhere =
-                new LedgerQueries(node.blocks().state()).instance(instance).isPresent();
-        throw RpcError.of(
-                        ErrorCode.NO_INSTANCE_KEY,
-                        elsewhere
-                                ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
-                                        + " where it was registered, or sign the transaction yourself"
-                                : "instance \"" + instance
-                                        + "\" is not registered: do that first (system.register, or quorate register)")
-                .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
-                .asException();
-    }
 
     /** Sends an operation with any key, even while the circuit is open, and answers with a record made of its result. */
     <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
         return send(List.of(new Ready(Optional.empty(), signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
+    }
+
+    /**
+     * Like {@link #send(Signer, Operation, Function)}, for an operation that only its module can check. The circuit breaker
+     * does not see it, or a few malformed calls would open the circuit.
+     */
+    <T> CompletableFuture<RpcAnswer<T>> sendUnchecked(
+            Signer signer, Operation operation, Function<Executed, T> result) {
+        TransactionBatch batch = new TransactionBatch();
+        CompletableFuture<Outcome> outcome =
+                start(new Ready(Optional.empty(), signer, operation), batch, new ArrayList<>());
+        submitter.submit(batch);
+        return outcome.thenApply(done -> answer(done, result));
     }
 
     /** Sends an instance's operation, and answers with a record made of its result. */
@@ -215,13 +199,14 @@ final class SignedCalls {
         }
         Height height = done.transaction().height();
         if (done.transaction().receipt() instanceof TransactionResult.Failed failed) {
-            return new Failed(RpcError.of(ErrorCode.TRANSACTION_FAILED, Ledger.SCHEMAS.message(failed))
+            return new Failed(RpcError.of(
+                            ErrorCode.TRANSACTION_FAILED, node.chain().schemas().message(failed))
                     .with("code", failed.code())
                     .with("txId", id.toString())
                     .with("height", height.number()));
         }
         TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().receipt();
-        return new Executed(Ledger.result(ok.results().get(0)), height, id);
+        return new Executed(Bytes.of(ok.results().get(0)), height, id);
     }
 
     /** The answer of a call with one operation. */

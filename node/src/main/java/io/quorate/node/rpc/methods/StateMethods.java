@@ -1,25 +1,24 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Instance;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.api.text.Quoted;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.api.text.QuotedName;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.Summary;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
-import io.quorate.api.text.QuotedName;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,34 +33,6 @@ final class StateMethods {
         this.node = node;
         this.reads = reads;
     }
-
-    private record State(
-            @Doc("the same as asOf.height") Height height,
-            @Doc(AsOf.DOC) AsOf asOf,
-
-            @Doc("the requested decision") Optional<DecisionJson> decision,
-            @Doc("the requested instance") Optional<Instance> instance,
-
-            @Doc("summary of the ledger, if neither was requested")
-            Optional<Totals> summary) {}
-
-    private record Instance(
-            @Doc("its id") String instanceId,
-            @Doc("the key that votes for it") PublicKey publicKey,
-            @Doc("the block that registered it") Height height,
-            @Doc("the transaction that registered it") TransactionId txId,
-            @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
-
-    private record Totals(
-            @Doc("the chain's name") String chain,
-            @Doc("the hash of its genesis") ChainId chainId,
-            @Doc("number of decisions") long decisions,
-            @Doc("decisions with a result") long decided,
-            @Doc("registered instances") long instances,
-            @Doc("number of keys in the key-value store") long keys,
-
-            @Doc("this page of decisions, the latest first") @Values(max = PAGE)
-            List<DecisionJson.Line> latestDecisions) {}
 
     @RpcFunction(
             value = "system.get_state",

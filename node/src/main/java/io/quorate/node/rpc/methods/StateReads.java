@@ -1,9 +1,11 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.observe.Progress;
 import io.quorate.node.rpc.Caller;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
@@ -176,7 +178,7 @@ final class StateReads {
                 try {
                     return new RpcAnswer.Result<>(query.of(state, asOf.get()));
                 } catch (RpcException e) {
-                    return new RpcAnswer.Failure<>(asOf.get().addTo(e.error()));
+                    return new RpcAnswer.Failure<>(withSnapshot(asOf.get(), e.error()));
                 }
             }
         }
@@ -248,5 +250,11 @@ final class StateReads {
 
     private static RpcError overloaded() {
         return RpcError.of(ErrorCode.OVERLOADED, "too many calls are waiting: retry later");
+    }
+
+    /** Names a snapshot in an error. That something is not found means little on a stale node, so the message says so. */
+    private static RpcError withSnapshot(AsOf asOf, RpcError error) {
+        String message = error.message() + (asOf.stale() ? " (stale read, as of block " + asOf.height() + ")" : "");
+        return new RpcError(error.code(), message, error.data()).with("asOf", Json.of(asOf));
     }
 }

@@ -1,20 +1,19 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.crypto.hash.Hash;
-import io.quorate.node.config.NodeConfig;
 import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.NodeAnswers.Pruned;
+import io.quorate.api.rpc.NodeAnswers.Snapshot;
+import io.quorate.node.config.NodeConfig;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
-import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.Height;
 import io.quorate.storage.Snapshots;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,38 +32,12 @@ final class StorageMethods {
         this.workers = workers;
     }
 
-    private record Snapshot(
-            @Doc("path of the copy") String path,
-            @Doc("height of its highest block") Height height,
-            @Doc("id of that block") BlockId blockId,
-            @Doc("the root of the state after it") Hash stateRoot) {
-        static Snapshot of(Snapshots.Taken taken) {
-            Block head = taken.head().block();
-            return new Snapshot(
-                    taken.path().toString(),
-                    head.height(),
-                    head.id(),
-                    head.header().stateRoot());
-        }
-    }
-
     @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
     @Doc("Copies the chain and its state on this node's disk while the node keeps running. The copy is a base path"
             + " to start another node from; it has no keys and no signing journal. The newest " + Snapshots.KEPT
             + " are kept.")
     CompletableFuture<RpcAnswer<Snapshot>> snapshot() {
-        return answer(node.takeSnapshot(), Snapshot::of);
-    }
-
-    private record Pruned(
-            @Doc("the height from which on all blocks are stored")
-            Height oldest,
-
-            @Doc("number of removed blocks") int removed,
-            @Doc("whether there are more to remove") boolean more) {
-        static Pruned of(Removal removal) {
-            return new Pruned(removal.oldest(), removal.removed(), removal.more());
-        }
+        return answer(node.takeSnapshot(), StorageMethods::snapshotOf);
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
@@ -73,7 +46,7 @@ final class StorageMethods {
             + " Call it again while more is true.")
     CompletableFuture<RpcAnswer<Pruned>> prune(
             @Doc("how many of the newest blocks to keep, at least " + MIN_KEPT) @Values(min = MIN_KEPT) long keep) {
-        return answer(node.removeOld(keep), Pruned::of);
+        return answer(node.removeOld(keep), StorageMethods::prunedOf);
     }
 
     private <T, R> CompletableFuture<RpcAnswer<R>> answer(CompletableFuture<T> work, Function<T, R> result) {
@@ -94,5 +67,15 @@ final class StorageMethods {
             return RpcError.of(ErrorCode.OVERLOADED, "the node has enough to do to its store: try again later");
         }
         throw new IllegalStateException("store maintenance failed", cause);
+    }
+
+    private static Snapshot snapshotOf(Snapshots.Taken taken) {
+        Block head = taken.head().block();
+        return new Snapshot(
+                taken.path().toString(), head.height(), head.id(), head.header().stateRoot());
+    }
+
+    private static Pruned prunedOf(Removal removal) {
+        return new Pruned(removal.oldest(), removal.removed(), removal.more());
     }
 }

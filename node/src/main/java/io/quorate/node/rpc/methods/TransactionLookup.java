@@ -1,8 +1,9 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.TransactionStatus;
 import io.quorate.chain.window.TransactionWindow;
 import io.quorate.node.memory.BoundedMap;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.runtime.NodeService;
@@ -25,14 +26,7 @@ final class TransactionLookup {
     private final Map<TransactionId, BlockTime> expiries = Collections.synchronizedMap(BoundedMap.ofNewest(REMEMBERED));
     private final Semaphore scanPermit;
 
-    enum Status {
-        EXECUTED,
-        PENDING,
-        EXPIRED,
-        UNKNOWN
-    }
-
-    record Finding(Status status, String reason) {}
+    record Finding(TransactionStatus status, String reason) {}
 
     /** @param scanPermit held while the transaction ids of an hour are read */
     TransactionLookup(NodeService node, Semaphore scanPermit) {
@@ -57,14 +51,14 @@ final class TransactionLookup {
      */
     Finding find(TransactionId id, Optional<BlockTime> expiry, ReadableState state, BlockTime now) throws RpcException {
         Finding pruned = new Finding(
-                Status.EXECUTED,
+                TransactionStatus.EXECUTED,
                 "it was executed in a block that this node does not have: an archive node has its result");
         if (TransactionWindow.knows(state, id)) {
             return pruned;
         }
         if (expiry.isEmpty()) {
             return new Finding(
-                    Status.UNKNOWN,
+                    TransactionStatus.UNKNOWN,
                     "it is in no block from height " + node.blocks().oldest()
                             + " on, and this node does not know its expiry: give the expiry to learn more");
         }
@@ -77,15 +71,15 @@ final class TransactionLookup {
             }
             if (!TransactionWindow.covers(state, expiry.get())) {
                 return new Finding(
-                        Status.UNKNOWN,
+                        TransactionStatus.UNKNOWN,
                         "it can no longer execute, but may have in a block that this node does not have: ask an archive node");
             }
         }
-        return new Finding(Status.EXPIRED, "it was not executed until its expiry, and never will be");
+        return new Finding(TransactionStatus.EXPIRED, "it was not executed until its expiry, and never will be");
     }
 
     static Finding pending(BlockTime expiry) {
-        return new Finding(Status.PENDING, "it may execute until " + Instant.ofEpochMilli(expiry.millis()));
+        return new Finding(TransactionStatus.PENDING, "it may execute until " + Instant.ofEpochMilli(expiry.millis()));
     }
 
     /** Whether the node has every block in which a transaction with this expiry could execute. */

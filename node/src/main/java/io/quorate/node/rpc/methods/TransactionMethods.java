@@ -1,32 +1,30 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.TransactionAnswers.ReceiptView;
+import io.quorate.api.rpc.TransactionAnswers.Report;
+import io.quorate.api.rpc.TransactionStatus;
 import io.quorate.chain.Chain;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.ledger.Ledger;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.Caller;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.TransactionLookup.Finding;
-import io.quorate.node.rpc.methods.TransactionLookup.Status;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
-import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
-import io.quorate.protocol.types.TransactionResult;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,90 +65,6 @@ final class TransactionMethods {
         this.lookup = lookup;
     }
 
-    private record ReceiptView(
-            @Doc("whether it succeeded") boolean ok,
-
-            @Doc("if it succeeded: the result of each operation, in order")
-            Optional<List<byte[]>> results,
-
-            @Doc("if it failed: index of the failed operation, from 0")
-            Optional<Integer> operation,
-
-            @Doc("the module of that operation; empty if the chain has none of its name") Optional<String> module,
-
-            @Doc("the module's code") Optional<String> code,
-
-            @Doc("the case of the code and its values, encoded")
-            Optional<byte[]> details,
-
-            @Doc("the reason in words") Optional<String> message) {
-        static ReceiptView of(TransactionResult receipt) {
-            if (receipt instanceof TransactionResult.Ok ok) {
-                return new ReceiptView(
-                        true,
-                        Optional.of(ok.results()), Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
-            }
-            TransactionResult.Failed failed = (TransactionResult.Failed) receipt;
-            return new ReceiptView(
-                    false,
-                    Optional.empty(),
-                    Optional.of(failed.operation()),
-                    Optional.of(failed.module()), Optional.of(failed.code()),
-                    Optional.of(failed.details()),
-                    Optional.of(Ledger.SCHEMAS.message(failed)));
-        }
-    }
-
-    private record Report(
-            @Doc(ID) TransactionId id,
-
-            @Doc("EXECUTED: in a final block; PENDING: not yet; EXPIRED: never; UNKNOWN: this node cannot tell")
-            Status status,
-
-            @Doc("the block it is in, if the node has that") Optional<Height> height,
-            @Doc("that block's id") Optional<BlockId> blockId,
-            @Doc("its index in that block, from 0") Optional<Integer> index,
-            @Doc("the outcome, if the node has the block") Optional<ReceiptView> receipt,
-
-            @Doc("the status in words, if there is no receipt")
-            Optional<String> reason,
-
-            @Doc("the snapshot of the state, if one was read")
-            Optional<AsOf> asOf) {
-        static Report of(TransactionId id, FinalTransaction found) {
-            return new Report(
-                    id,
-                    Status.EXECUTED,
-                    Optional.of(found.height()),
-                    Optional.of(found.block().id()),
-                    Optional.of(found.index()),
-                    Optional.of(ReceiptView.of(found.receipt())),
-                    Optional.empty(),
-                    Optional.empty());
-        }
-
-        static Report of(TransactionId id, Finding finding, Optional<AsOf> asOf) {
-            return new Report(
-                    id,
-                    finding.status(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(finding.reason()),
-                    asOf);
-        }
-
-        CompletableFuture<RpcAnswer<Report>> answer() {
-            return CompletableFuture.completedFuture(
-                    new RpcAnswer.Result<>(this, Map.of("txId", id.toString(), "final", status == Status.EXECUTED)));
-        }
-    }
-
     @RpcFunction(
             value = "tx.submit",
             errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE})
@@ -177,7 +91,7 @@ final class TransactionMethods {
                         () -> node.blocks().locate(signed.id()))
                 .flatMap(location -> node.find(signed.id()));
         if (found.isPresent()) {
-            return Report.of(signed.id(), found.get()).answer();
+            return answer(reportOf(signed.id(), found.get()));
         }
         Caller caller = call.caller();
         submitter.admit(caller, signed);
@@ -193,7 +107,7 @@ final class TransactionMethods {
     private CompletableFuture<RpcAnswer<Report>> submitted(
             TransactionId id, BlockTime expiry, Ending ending, Caller caller) {
         if (ending instanceof Ending.Final done) {
-            return Report.of(id, done.transaction()).answer();
+            return answer(reportOf(id, done.transaction()));
         }
         if (ending instanceof Ending.Refused refused
                 && !MAYBE_EXECUTED.contains(refused.refusal().code())) {
@@ -203,8 +117,7 @@ final class TransactionMethods {
         return ending instanceof Ending.Refused
                         || node.consensus().head().time().isAfter(expiry)
                 ? reads.queue(ReadOptions.DEFAULT, caller, report(id, Optional.of(expiry)))
-                : Report.of(id, TransactionLookup.pending(expiry), Optional.empty())
-                        .answer();
+                : answer(reportOf(id, TransactionLookup.pending(expiry), Optional.empty()));
     }
 
     @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE)
@@ -221,7 +134,7 @@ final class TransactionMethods {
         Optional<BlockTime> expiry = lookup.expiry(id).or(() -> expiryMillis);
         Caller caller = call.caller();
         return get(id, expiry, options, call).thenCompose(first -> {
-            Status open = expiry.isPresent() ? Status.PENDING : Status.UNKNOWN;
+            TransactionStatus open = expiry.isPresent() ? TransactionStatus.PENDING : TransactionStatus.UNKNOWN;
             if (limit.isZero()
                     || !(first instanceof RpcAnswer.Result<Report> now
                             && now.value().status() == open)) {
@@ -229,7 +142,7 @@ final class TransactionMethods {
             }
             return submitter.await(caller.from(), id, limit).thenCompose(ending -> {
                 if (ending instanceof Ending.Final done) {
-                    return Report.of(id, done.transaction()).answer();
+                    return answer(reportOf(id, done.transaction()));
                 }
                 return ending instanceof Ending.Overloaded
                         ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(overloaded()))
@@ -248,7 +161,7 @@ final class TransactionMethods {
             Arguments call) {
         // An execution never changes, so a stale node may report it too.
         return node.find(id)
-                .map(found -> Report.of(id, found).answer())
+                .map(found -> answer(reportOf(id, found)))
                 .orElseGet(() -> reads.read(
                         options, call.caller(), report(id, lookup.expiry(id).or(() -> expiryMillis))));
     }
@@ -257,8 +170,8 @@ final class TransactionMethods {
         return (state, asOf) -> {
             Optional<FinalTransaction> found = node.find(id);
             return found.isPresent()
-                    ? Report.of(id, found.get())
-                    : Report.of(id, lookup.find(id, expiry, state, asOf.timeMillis()), Optional.of(asOf));
+                    ? reportOf(id, found.get())
+                    : reportOf(id, lookup.find(id, expiry, state, asOf.timeMillis()), Optional.of(asOf));
         };
     }
 
@@ -280,5 +193,35 @@ final class TransactionMethods {
     /** The error for a call that cannot wait because too many do. */
     static RpcError overloaded() {
         return RpcError.of(ErrorCode.OVERLOADED, "too many calls wait for finality: try again later");
+    }
+
+    private static CompletableFuture<RpcAnswer<Report>> answer(Report report) {
+        return CompletableFuture.completedFuture(new RpcAnswer.Result<>(
+                report,
+                Map.of("txId", report.id().toString(), "final", report.status() == TransactionStatus.EXECUTED)));
+    }
+
+    private Report reportOf(TransactionId id, FinalTransaction found) {
+        return new Report(
+                id,
+                TransactionStatus.EXECUTED,
+                Optional.of(found.height()),
+                Optional.of(found.block().id()),
+                Optional.of(found.index()),
+                Optional.of(ReceiptView.of(found.receipt(), node.chain().schemas())),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static Report reportOf(TransactionId id, Finding finding, Optional<AsOf> asOf) {
+        return new Report(
+                id,
+                finding.status(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(finding.reason()),
+                asOf);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Caller;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.ThrottledCalls;

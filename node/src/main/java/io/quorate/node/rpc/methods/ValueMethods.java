@@ -1,23 +1,22 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.values.KvOperation;
-import io.quorate.ledger.values.KvResult;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Value;
+import io.quorate.api.rpc.LedgerAnswers.Written;
 import io.quorate.api.text.Quoted;
-import io.quorate.crypto.signature.PublicKey;
+import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.ValueView;
-import io.quorate.chain.module.Operation;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
-import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -37,14 +36,6 @@ final class ValueMethods {
         this.account = account;
         this.calls = calls;
     }
-
-    private record Value(
-            @Doc("the key") String key,
-            @Doc("the value, if its bytes are UTF-8") Optional<String> value,
-            @Doc("the value's bytes") Bytes valueHex,
-            @Doc("the key that may change it") PublicKey owner,
-            @Doc("the block that last wrote it") Height height,
-            @Doc(AsOf.DOC) AsOf asOf) {}
 
     @RpcFunction(
             value = "kv.get",
@@ -71,12 +62,6 @@ final class ValueMethods {
         }
     }
 
-    private record Written(
-            @Doc("the key") String key,
-            @Doc("whether it had no value before") boolean created,
-            @Doc("the block that wrote it") Height height,
-            @Doc("the transaction") TransactionId txId) {}
-
     @RpcFunction(value = "kv.put", signed = true)
     @Doc("Sets the value of a key, signed by this node's account; the first writer of a key owns it.")
     CompletableFuture<RpcAnswer<Written>> put(
@@ -90,6 +75,10 @@ final class ValueMethods {
         return calls.send(
                 account,
                 operation,
-                done -> new Written(key, ((KvResult.Put) done.result()).created(), done.height(), done.id()));
+                done -> new Written(
+                        key,
+                        ((KvResult.Put) KvResult.decode(done.result().toBytes())).created(),
+                        done.height(),
+                        done.id()));
     }
 }

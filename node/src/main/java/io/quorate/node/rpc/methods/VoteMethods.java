@@ -1,25 +1,27 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.ledger.quorum.QuorumResult;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.BatchResult;
+import io.quorate.api.rpc.LedgerAnswers.VoteError;
+import io.quorate.api.rpc.LedgerAnswers.VoteOfBatch;
+import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.chain.module.Operation;
 import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.node.rpc.Arguments;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.ErrorCode;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
-import io.quorate.api.json.Values;
 import io.quorate.node.rpc.methods.SignedCalls.CircuitOpen;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
 import io.quorate.node.rpc.methods.SignedCalls.Failed;
 import io.quorate.node.rpc.methods.SignedCalls.Outcome;
 import io.quorate.node.rpc.methods.SignedCalls.Prepared;
-import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +39,11 @@ final class VoteMethods {
     /** Maximum length of a character in JSON, as an escape sequence. */
     private static final int MAX_CHARACTER_BYTES = 6;
 
+    private final InstanceCalls instances;
     private final SignedCalls calls;
 
-    VoteMethods(SignedCalls calls) {
+    VoteMethods(InstanceCalls instances, SignedCalls calls) {
+        this.instances = instances;
         this.calls = calls;
     }
 
@@ -57,74 +61,6 @@ final class VoteMethods {
             @Values(min = 1, max = Rules.MAX_TOTAL, fallback = "the decision's own number, else " + Rules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances) {}
 
-    private record Voted(
-            @Doc("whether the vote counts; false while the circuit is open")
-            boolean voted,
-
-            @Doc("whether the decision has its quorum") boolean quorumReached,
-
-            @Doc("the decided value, if there is one; omitted if the values of a batch are too long together")
-            Optional<String> finalDecision,
-
-            @Doc("the decision's status, if this vote closed it without a result")
-            Optional<String> closed,
-
-            @Doc("number of votes on the decision, including this one")
-            int voteCount,
-
-            @Doc("votes that it needs; for a supermajority, the weight behind one value")
-            Optional<Long> quorum,
-
-            @Doc("height of the block with the vote") Optional<Height> height,
-            @Doc("the transaction") Optional<TransactionId> txId,
-            @Doc("why the vote was not cast") Optional<String> reason) {
-        static Voted of(Outcome outcome) {
-            Optional<Executed> done = outcome instanceof Executed executed ? Optional.of(executed) : Optional.empty();
-            Optional<QuorumResult.Voted> vote = done.map(executed -> (QuorumResult.Voted) executed.result());
-            Optional<String> reason = outcome instanceof Failed failed
-                    ? Optional.of(failed.error().message())
-                    : Optional.of(SignedCalls.OPEN_CIRCUIT).filter(text -> done.isEmpty());
-            return new Voted(
-                    done.isPresent(),
-                    vote.filter(QuorumResult.Voted::quorumReached).isPresent(),
-                    vote.flatMap(QuorumResult.Voted::finalDecision),
-                    vote.flatMap(QuorumResult.Voted::closedWithoutResult).map(Enum::name),
-                    vote.map(QuorumResult.Voted::voteCount).orElse(0),
-                    vote.map(QuorumResult.Voted::quorum),
-                    done.map(Executed::height),
-                    done.map(Executed::id),
-                    reason);
-        }
-
-        Voted withoutDecision() {
-            return new Voted(voted, quorumReached, Optional.empty(), closed, voteCount, quorum, height, txId, reason);
-        }
-    }
-
-    private record BatchResult(
-            @Doc("one result per vote, in the same order") List<VoteOfBatch> results) {}
-
-    private record VoteOfBatch(
-            Voted vote,
-
-            @Doc("why the vote was not cast or is not final")
-            Optional<VoteError> error) {
-        static VoteOfBatch of(Outcome outcome) {
-            return new VoteOfBatch(
-                    Voted.of(outcome),
-                    outcome instanceof Failed failed ? Optional.of(VoteError.of(failed.error())) : Optional.empty());
-        }
-    }
-
-    private record VoteError(
-            @Doc("the same code as for a single vote") int code,
-            @Doc("the reason in words") String message,
-            @Doc("details, as for a single vote") Optional<ObjectNode> data) {
-        static VoteError of(RpcError error) {
-            return new VoteError(error.code().number(), error.message(), error.details());
-        }
-    }
-
     @RpcFunction(
             value = "system.quorum.vote",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
@@ -133,8 +69,8 @@ final class VoteMethods {
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
         return calls.send(List.of(prepare(ballot)))
                 .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen
-                        ? new RpcAnswer.Result<>(Voted.of(outcomes.get(0)))
-                        : SignedCalls.answer(outcomes.get(0), Voted::of));
+                        ? new RpcAnswer.Result<>(votedOf(outcomes.get(0)))
+                        : SignedCalls.answer(outcomes.get(0), VoteMethods::votedOf));
     }
 
     @RpcFunction(value = "system.batch.process", unsafe = true)
@@ -155,7 +91,7 @@ final class VoteMethods {
                 "value",
                 () -> new QuorumOperation.CastVote(
                         ballot.instanceId(), ballot.decision(), ballot.value(), ballot.totalInstances()));
-        return calls.prepare(ballot.instanceId(), operation);
+        return instances.prepare(ballot.instanceId(), operation);
     }
 
     private Prepared prepareOrFail(Ballot ballot) {
@@ -172,7 +108,7 @@ final class VoteMethods {
         List<VoteOfBatch> results = new ArrayList<>();
         int remaining = MAX_DECIDED_BYTES;
         for (Outcome outcome : outcomes) {
-            VoteOfBatch result = VoteOfBatch.of(outcome);
+            VoteOfBatch result = voteOfBatchOf(outcome);
             remaining -= result.vote().finalDecision().orElse("").length() * MAX_CHARACTER_BYTES;
             results.add(remaining < 0 ? new VoteOfBatch(result.vote().withoutDecision(), result.error()) : result);
         }
@@ -181,5 +117,34 @@ final class VoteMethods {
                 .map(TransactionId::toString)
                 .toList();
         return new RpcAnswer.Result<>(new BatchResult(results), Map.of("txIds", ids));
+    }
+
+    private static Voted votedOf(Outcome outcome) {
+        Optional<Executed> done = outcome instanceof Executed executed ? Optional.of(executed) : Optional.empty();
+        Optional<QuorumResult.Voted> vote = done.map(executed ->
+                (QuorumResult.Voted) QuorumResult.decode(executed.result().toBytes()));
+        Optional<String> reason = outcome instanceof Failed failed
+                ? Optional.of(failed.error().message())
+                : Optional.of(SignedCalls.OPEN_CIRCUIT).filter(text -> done.isEmpty());
+        return new Voted(
+                done.isPresent(),
+                vote.filter(QuorumResult.Voted::quorumReached).isPresent(),
+                vote.flatMap(QuorumResult.Voted::finalDecision),
+                vote.flatMap(QuorumResult.Voted::closedWithoutResult).map(Enum::name),
+                vote.map(QuorumResult.Voted::voteCount).orElse(0),
+                vote.map(QuorumResult.Voted::quorum),
+                done.map(Executed::height),
+                done.map(Executed::id),
+                reason);
+    }
+
+    private static VoteOfBatch voteOfBatchOf(Outcome outcome) {
+        return new VoteOfBatch(
+                votedOf(outcome),
+                outcome instanceof Failed failed ? Optional.of(voteErrorOf(failed.error())) : Optional.empty());
+    }
+
+    private static VoteError voteErrorOf(RpcError error) {
+        return new VoteError(error.code().number(), error.message(), error.details());
     }
 }

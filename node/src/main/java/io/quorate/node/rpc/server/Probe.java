@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.server;
 
-import io.quorate.api.json.Json;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.api.json.Json;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.observe.SharedReading;
 import io.quorate.node.rpc.RpcJson;

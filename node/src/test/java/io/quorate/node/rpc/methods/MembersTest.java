@@ -2,6 +2,7 @@ package io.quorate.node.rpc.methods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.Chains;
 import io.quorate.node.observe.ValidatorNames;
@@ -16,9 +17,9 @@ class MembersTest {
     void aValidatorIsKnownByItsKeyOfGenesisWhateverTheSetHasNow() {
         Members members = new Members(
                 new ValidatorNames(Chains.load("local4"), epoch -> Optional.empty(), () -> key -> Optional.empty()));
-        Members.Validator bob = new Members.Validator(new ValidatorIndex(7), Optional.of("bob"));
-        Members.Validator dave = new Members.Validator(new ValidatorIndex(8), Optional.of("dave"));
-        Members.Validator nameless = new Members.Validator(new ValidatorIndex(9), Optional.empty());
+        NamedValidator bob = new NamedValidator(new ValidatorIndex(7), Optional.of("bob"));
+        NamedValidator dave = new NamedValidator(new ValidatorIndex(8), Optional.of("dave"));
+        NamedValidator nameless = new NamedValidator(new ValidatorIndex(9), Optional.empty());
 
         assertThat(members.ownersOf(
                         Stream.of(DevelopmentKeys.BOB, DevelopmentKeys.EVE)

@@ -1,20 +1,20 @@
 package io.quorate.node.runtime.core;
 
-import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.chain.slashing.SubmitEvidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.chain.module.Operation;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.config.Chains;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.transport.Origin;

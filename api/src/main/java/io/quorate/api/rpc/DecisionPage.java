@@ -1,15 +1,15 @@
-package io.quorate.node.rpc.methods;
+package io.quorate.api.rpc;
 
+import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.DecisionJson.CommitJson;
+import io.quorate.api.rpc.DecisionJson.ElectorJson;
+import io.quorate.api.rpc.DecisionJson.TallyJson;
+import io.quorate.api.rpc.DecisionJson.VoteJson;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.LedgerQueries.Tally;
-import io.quorate.api.json.Doc;
-import io.quorate.node.rpc.RpcJson;
-import io.quorate.api.json.Values;
-import io.quorate.node.rpc.methods.DecisionJson.CommitJson;
-import io.quorate.node.rpc.methods.DecisionJson.ElectorJson;
-import io.quorate.node.rpc.methods.DecisionJson.TallyJson;
-import io.quorate.node.rpc.methods.DecisionJson.VoteJson;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  * One page of a decision's votes, commitments and electors, all from the same offset on. Values may be long, so the page is also
  * bounded in bytes, to fit into a WebSocket response.
  */
-record DecisionPage(
+public record DecisionPage(
         @Doc("this page of the votes, in ledger order") @Values(max = DecisionJson.PAGE)
-        List<VoteJson> votes,
+        Optional<List<VoteJson>> votes,
 
         @Doc("commitments of a secret ballot") Optional<Integer> commitCount,
 
@@ -34,10 +34,10 @@ record DecisionPage(
         @Doc("the offset of the next page of votes, commits and electors, if there is one")
         Optional<Long> nextOffset) {
     /** Maximum length of the lists together, and of the tally. Each has at least one entry, however long. */
-    static final int MAX_BYTES = 512 * 1024;
+    public static final int MAX_BYTES = 512 * 1024;
 
     /** The page that starts at {@code offset}. */
-    static DecisionPage of(DecisionView decision, long offset, int limit) {
+    public static DecisionPage of(DecisionView decision, long offset, int limit) {
         List<VoteJson> votes = new ArrayList<>();
         List<CommitJson> commits = new ArrayList<>();
         List<ElectorJson> electors = new ArrayList<>();
@@ -65,7 +65,7 @@ record DecisionPage(
         }
         boolean secret = decision.rules().isSecret();
         return new DecisionPage(
-                votes,
+                Optional.of(votes),
                 secret ? Optional.of(decision.sealedBallots().size()) : Optional.empty(),
                 secret ? Optional.of(commits) : Optional.empty(),
                 decision.rules().isListed() ? Optional.of(electors) : Optional.empty(),
@@ -73,7 +73,7 @@ record DecisionPage(
     }
 
     /** The weights of the values, in the order of their first vote, as many as fit. */
-    static List<TallyJson> tally(DecisionView decision) {
+    public static List<TallyJson> tally(DecisionView decision) {
         List<TallyJson> tally = new ArrayList<>();
         int room = MAX_BYTES;
         for (Tally each : decision.tally()) {
@@ -92,6 +92,21 @@ record DecisionPage(
     }
 
     private static int length(Record line) {
-        return RpcJson.write(Json.of(line)).length;
+        return Json.of(line).toString().getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** This page and the next as one. */
+    public DecisionPage followedBy(DecisionPage next) {
+        return new DecisionPage(
+                join(votes, next.votes),
+                commitCount,
+                join(commits, next.commits),
+                join(electors, next.electors),
+                next.nextOffset);
+    }
+
+    private static <T> Optional<List<T>> join(Optional<List<T>> first, Optional<List<T>> second) {
+        return first.map(list ->
+                Stream.concat(list.stream(), second.orElse(List.of()).stream()).toList());
     }
 }

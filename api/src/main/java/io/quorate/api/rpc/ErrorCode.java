@@ -1,4 +1,4 @@
-package io.quorate.node.rpc;
+package io.quorate.api.rpc;
 
 /** The error codes of JSON-RPC 2.0, followed by the node's own. Their numbers never change. */
 public enum ErrorCode {

@@ -1,20 +1,18 @@
-package io.quorate.node.rpc.methods;
+package io.quorate.api.rpc;
 
-import io.quorate.api.json.Json;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries.DecisionSummary;
 import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.ballots.Ballot;
 import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.SealedBallot;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Opening;
 import io.quorate.ledger.decisions.Rules;
-import io.quorate.ledger.ballots.SealedBallot;
-import io.quorate.api.json.Doc;
-import io.quorate.api.json.Values;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -28,15 +26,15 @@ public record DecisionJson(
         DecisionPage page,
 
         @Doc("weight of each value, in the order of their first votes; the same on every page")
-        List<TallyJson> tally,
+        Optional<List<TallyJson>> tally,
 
-        @Doc("number of values with votes") int tallyCount,
+        @Doc("number of values with votes") Optional<Integer> tallyCount,
         Ended ended) {
     /** Maximum number of votes, commitments or electors in one response. */
-    static final int PAGE = 100;
+    public static final int PAGE = 100;
 
     /** Converts a decision with one page of its votes. */
-    static DecisionJson of(DecisionView decision, long offset, int limit) {
+    public static DecisionJson of(DecisionView decision, long offset, int limit) {
         return new DecisionJson(
                 Opened.of(
                         decision.topic(),
@@ -45,8 +43,8 @@ public record DecisionJson(
                         decision.opening(),
                         decision.voteCount()),
                 DecisionPage.of(decision, offset, limit),
-                DecisionPage.tally(decision),
-                decision.tally().size(),
+                Optional.of(DecisionPage.tally(decision)),
+                Optional.of(decision.tally().size()),
                 Ended.of(decision.result(), decision.closing(), decision.pruned()));
     }
 
@@ -54,26 +52,28 @@ public record DecisionJson(
      * Converts a decision's own state entry, as of a block time. The members are those of a whole decision without the lists,
      * which are separate entries.
      */
-    public static ObjectNode record(Decision decision, BlockTime time) {
-        return Json.of(new Entry(
+    public static DecisionJson record(Decision decision, BlockTime time) {
+        return new DecisionJson(
                 Opened.of(
                         decision.topic(),
                         decision.status(time),
                         decision.rules(),
                         decision.opening(),
                         decision.voteCount()),
-                Optional.of(decision.count().ballots())
-                        .filter(count -> decision.rules().isSecret()),
-                Ended.of(decision.result(time), decision.closing(), decision.pruned())));
+                new DecisionPage(
+                        Optional.empty(),
+                        Optional.of(decision.count().ballots())
+                                .filter(count -> decision.rules().isSecret()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()),
+                Optional.empty(),
+                Optional.empty(),
+                Ended.of(decision.result(time), decision.closing(), decision.pruned()));
     }
 
-    private record Entry(
-            Opened opened,
-            @Doc("commitments of a secret ballot") Optional<Integer> commitCount,
-            Ended ended) {}
-
     /** The first members of a decision. */
-    record Opened(
+    public record Opened(
             @Doc("the decision's topic") String topic,
 
             @Doc("current status, taking passed deadlines into account")
@@ -89,7 +89,7 @@ public record DecisionJson(
             @Doc("that block's time") BlockTime openedTimeMillis,
             @Doc("the transaction that opened it") TransactionId openedTxId,
             @Doc("votes that count: cast, or revealed") int voteCount) {
-        static Opened of(String topic, Decision.Status status, Rules rules, Opening opening, int voteCount) {
+        public static Opened of(String topic, Decision.Status status, Rules rules, Opening opening, int voteCount) {
             return new Opened(
                     topic,
                     status,
@@ -105,13 +105,13 @@ public record DecisionJson(
     }
 
     /** The last members of a decision. */
-    record Ended(
+    public record Ended(
             @Doc("the value that was decided") Optional<String> result,
             @Doc("the block that decided") Optional<Height> decidedHeight,
             @Doc("the block that closed it, decided or not") Optional<Height> closedHeight,
             @Doc("that block's time") Optional<BlockTime> closedTimeMillis,
             @Doc("whether its votes have been removed") boolean pruned) {
-        static Ended of(Optional<String> result, Optional<Decision.Closing> closing, boolean pruned) {
+        public static Ended of(Optional<String> result, Optional<Decision.Closing> closing, boolean pruned) {
             return new Ended(
                     result,
                     decidedAt(closing),
@@ -126,7 +126,7 @@ public record DecisionJson(
     }
 
     /** The rules of a decision. */
-    record RulesJson(
+    public record RulesJson(
             @Doc("open to the first instances that vote, or a fixed list") @Values(oneOf = {"open", "listed"})
             String electorate,
 
@@ -157,7 +157,7 @@ public record DecisionJson(
             Optional<BlockTime> commitDeadlineMillis,
 
             @Doc("block time of the end of reveals") Optional<BlockTime> revealDeadlineMillis) {
-        static RulesJson of(Rules rules) {
+        public static RulesJson of(Rules rules) {
             Optional<BallotRule.Secret> secret = Optional.of(rules.ballot())
                     .filter(BallotRule.Secret.class::isInstance)
                     .map(BallotRule.Secret.class::cast);
@@ -182,26 +182,26 @@ public record DecisionJson(
     }
 
     /** A vote that counts. */
-    record VoteJson(
+    public record VoteJson(
             @Doc("the instance that voted") String instanceId,
             @Doc("the value it voted for") String value,
             @Doc("weight of the vote") long weight,
             @Doc("the block that counted it") Height height,
             @Doc("the transaction that cast or revealed it") TransactionId txId) {
-        static VoteJson of(Ballot vote) {
+        public static VoteJson of(Ballot vote) {
             return new VoteJson(vote.instance(), vote.value(), vote.weight(), vote.height(), vote.transaction());
         }
     }
 
     /** A commitment of a secret ballot. */
-    record CommitJson(
+    public record CommitJson(
             @Doc("the instance that committed") String instanceId,
             @Doc("weight of its vote") long weight,
             @Doc("its commitment") Hash commitment,
             @Doc("the block that contains it") Height height,
             @Doc("the transaction that contains it") TransactionId txId,
             @Doc("whether the vote has been revealed") boolean revealed) {
-        static CommitJson of(SealedBallot ballot) {
+        public static CommitJson of(SealedBallot ballot) {
             return new CommitJson(
                     ballot.instance(),
                     ballot.weight(),
@@ -213,25 +213,25 @@ public record DecisionJson(
     }
 
     /** A member of a listed electorate. */
-    record ElectorJson(
+    public record ElectorJson(
             @Doc("an instance that may vote") String instanceId,
             @Doc("weight of its vote") long weight,
 
             @Doc("number of its group, from 1, if there are groups")
             Optional<Integer> group) {
-        static ElectorJson of(Elector elector) {
+        public static ElectorJson of(Elector elector) {
             Optional<Integer> group = Optional.of(elector.group()).filter(number -> number > 0);
             return new ElectorJson(elector.instance(), elector.weight(), group);
         }
     }
 
     /** The weight of a value. */
-    record TallyJson(
+    public record TallyJson(
             @Doc("a value") String value,
             @Doc("the weight behind it") long weight) {}
 
     /** A decision in a list. */
-    record Line(
+    public record Line(
             @Doc("the decision's topic") String topic,
             @Doc("current status") Decision.Status status,
             @Doc("size of the electorate") int totalInstances,
@@ -239,7 +239,7 @@ public record DecisionJson(
             @Doc("the block that opened it") Height openedHeight,
             @Doc("the value that was decided") Optional<String> result,
             @Doc("the block that decided") Optional<Height> decidedHeight) {
-        static Line of(DecisionSummary decision) {
+        public static Line of(DecisionSummary decision) {
             return new Line(
                     decision.topic(),
                     decision.status(),

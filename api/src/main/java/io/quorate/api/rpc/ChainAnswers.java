@@ -1,0 +1,185 @@
+package io.quorate.api.rpc;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.merkle.SparseMerkleProof;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The answers of the methods {@code chain.*}. */
+public final class ChainAnswers {
+    private ChainAnswers() {}
+
+    public record FirstBlock(
+            @Doc("the epoch") Epoch epoch,
+
+            @Doc("height of the last block before the epoch")
+            Height height,
+
+            @Doc("its id") BlockId blockId,
+
+            @Doc("its block time, in milliseconds since 1970")
+            BlockTime timeMillis,
+
+            @Doc("hash of the validator set, as in block headers")
+            Hash validatorsHash,
+
+            @Doc("the validator set, in its stored form") Bytes validators,
+
+            @Doc("header of that block, which contains the set's hash")
+            Optional<Bytes> header,
+
+            @Doc("finalization certificate of that block, in its stored form")
+            Optional<Bytes> finalization) {}
+
+    public record Certificates(
+            @Doc("in the order of their rounds") List<StoredCertificate> certificates) {}
+
+    public record StoredCertificate(
+            @Doc("epoch of the votes") Epoch epoch,
+            @Doc("view of the votes") View view,
+            @Doc("notarize, nullify or finalize") String kind,
+            @Doc("the certificate, in its stored form") Bytes certificate) {}
+
+    public record Header(
+            @Doc("its height") Height height,
+            @Doc("its id") BlockId id,
+            @Doc("the id of the block before it") BlockId parentId,
+            @Doc("the epoch it was proposed in") Epoch epoch,
+            @Doc("the index of its first proposer") ValidatorIndex proposer,
+            @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
+            @Doc("how many transactions it holds") int transactionCount,
+
+            @Doc("how many operations the transactions hold together")
+            int operationCount,
+
+            @Doc("length of the transactions in bytes") int bodyBytes,
+            @Doc("Merkle root of its transactions") Hash transactionsRoot,
+            @Doc("Merkle root of their receipts") Hash receiptsRoot,
+            @Doc("root of the state after it") Hash stateRoot,
+            @Doc("hash of the set that finalizes it") Hash validatorsHash,
+            @Doc("hash of the next set") Hash nextValidatorsHash,
+
+            @Doc("the header's canonical bytes, which the id hashes")
+            Bytes header) {
+        public static Header of(BlockHeader header) {
+            return new Header(
+                    header.height(),
+                    header.id(),
+                    header.parent(),
+                    header.epoch(),
+                    header.proposer(),
+                    header.time(),
+                    header.transactionCount(),
+                    header.operationCount(),
+                    header.bodySize(),
+                    header.transactionsRoot(),
+                    header.receiptsRoot(),
+                    header.stateRoot(),
+                    header.validators(),
+                    header.nextValidators(),
+                    Bytes.of(header.toBytes()));
+        }
+    }
+
+    public record Head(
+            Header header,
+
+            @Doc("the height from which on all blocks are stored: see node.prune")
+            Height oldestHeight) {}
+
+    public record BlockPage(
+            Header header,
+            @Doc("the requested page of its transactions") List<TransactionLine> transactions) {}
+
+    public record TransactionLine(
+            @Doc("its id") TransactionId id,
+            @Doc("the key that signed it") PublicKey sender,
+            @Doc("its length") int bytes,
+            @Doc("whether it succeeded") Optional<Boolean> ok) {}
+
+    public record Finalization(
+            @Doc("the requested height") Height height,
+
+            @Doc("the height of the block that is certified")
+            Height certifiedHeight,
+
+            @Doc("its id") BlockId blockId,
+            @Doc("the epoch of the votes") Epoch epoch,
+            @Doc("the view of the votes") View view,
+            @Doc("the parent view in the votes") View parentView,
+            @Doc("the size of the validator set") int validators,
+
+            @Doc("indexes of the validators that signed, in set order")
+            List<Integer> signers,
+
+            @Doc("their signatures, in the same order") List<Signature> signatures) {
+        public static Finalization of(Height height, Height certified, Certificate certificate) {
+            return new Finalization(
+                    height,
+                    certified,
+                    certificate.subject().block(),
+                    certificate.round().epoch(),
+                    certificate.view(),
+                    certificate.subject().parentView(),
+                    certificate.signers().setSize(),
+                    IntStream.iterate(
+                                    certificate.signers().nextAfter(-1),
+                                    index -> index >= 0,
+                                    certificate.signers()::nextAfter)
+                            .boxed()
+                            .toList(),
+                    certificate.signatures());
+        }
+    }
+
+    /** The form that {@link ReceiptJson} writes. */
+    public record ReceiptForm(
+            @Doc("quorate-receipt-1") String format,
+            @Doc("the claim, with its Merkle proof") ObjectNode claim,
+
+            @Doc("headers from the claim's block to the parent of the certified one")
+            ArrayNode descent,
+
+            @Doc("the trusted block, if it is not genesis") Optional<ObjectNode> checkpoint,
+
+            @Doc("certified headers with their certificates and sets")
+            ArrayNode steps,
+
+            @Doc("digest of the other members, to detect damage")
+            Hash seal) {}
+
+    public record KeyProof(
+            @Doc("the key") String key,
+            @Doc("height of the block with this state") Height height,
+            @Doc("its id") BlockId blockId,
+            @Doc("the root in its header") Hash stateRoot,
+            @Doc("key of the entry in the state") Bytes stateKey,
+            @Doc("whether there is an entry") boolean present,
+            @Doc("its bytes, if there is one") Optional<byte[]> entry,
+
+            @Doc("the hashes beside the path, from the root down") @Values(max = SparseMerkleProof.MAX_DEPTH)
+            List<Hash> siblings,
+
+            @Doc("if another leaf is at the key's position: its keyHash and valueHash")
+            Optional<ObjectNode> other,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
+}

@@ -1,0 +1,340 @@
+package io.quorate.api.rpc;
+
+import io.quorate.api.json.Doc;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Phase;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.VoteKind;
+import io.quorate.protocol.types.VotingPower;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The answers of the methods {@code consensus.*}. */
+public final class ConsensusAnswers {
+    private ConsensusAnswers() {}
+
+    public record ConsensusReport(
+            @Doc("the current epoch") Epoch epoch,
+            @Doc("the current view") View view,
+            @Doc("leader of the current view") NamedValidator leader,
+            @Doc("this node in the validator set") Optional<NamedValidator> self,
+            @Doc("phase of the current view") Phase phase,
+            @Doc("what the view waits for, in words") String waitingFor,
+            @Doc("height of the highest final block") Height finalizedHeight,
+            @Doc("its id") BlockId finalizedId,
+            @Doc("the epoch of the highest finalization") Epoch finalizedEpoch,
+            @Doc("the view of the highest finalization") View finalizedView,
+            @Doc("the views above the highest finalization") List<OpenView> views,
+
+            @Doc("validators that have not voted in the current view")
+            List<NamedValidator> missing,
+
+            @Doc("transactions in the mempool") int pendingTransactions,
+            @Doc("size of these transactions in bytes") long pendingBytes,
+
+            @Doc("the height that this node is catching up to")
+            Optional<Long> syncTarget) {}
+
+    public record OpenView(
+            @Doc("its number") View view,
+            @Doc("whether this node has a notarization") boolean notarized,
+            @Doc("whether this node has a nullification") boolean nullified,
+            @Doc("whether this node has a finalization") boolean finalized,
+            @Doc("whether this node has its block") boolean hasBlock,
+            @Doc("received votes, grouped by content") List<EqualVotes> votes) {}
+
+    public record EqualVotes(
+            @Doc("the vote's kind") String kind,
+            @Doc("the parent view in the vote") View parentView,
+            @Doc("the block") BlockId blockId,
+            @Doc("total power of the voters") VotingPower power,
+            @Doc("validators with this vote") List<NamedValidator> voters) {}
+
+    public record Validators(
+            @Doc("the current epoch") Epoch epoch,
+
+            @Doc("the block time at which the epoch ends") BlockTime endMillis,
+
+            @Doc("hash of the set, as in block headers") Hash hash,
+            @Doc("the sum of all powers, W") VotingPower totalPower,
+            @Doc("power that a quorum needs") VotingPower quorumPower,
+
+            @Doc("maximum Byzantine power that is tolerated")
+            VotingPower toleratedPower,
+
+            @Doc("the members of the set, in its order") List<ValidatorLine> validators,
+
+            @Doc("the first accounts with stake that are not in the set")
+            List<OtherAccount> others) {}
+
+    public record ValidatorLine(
+            NamedValidator member,
+            @Doc("its consensus key") PublicKey publicKey,
+            @Doc("its voting power") VotingPower power,
+            @Doc("its weight in the choice of leaders") long weight,
+            Stake stake,
+            @Doc("the last vote that this node received") Optional<VoteLine> lastVote) {}
+
+    public record OtherAccount(
+            @Doc("its consensus key, if it has ever joined") Optional<PublicKey> publicKey, Stake stake) {}
+
+    /** The members about a validator's account, whose name replaces that of genesis; all are absent if it has none. */
+    public record Stake(
+            @Doc("its name, if it has one") Optional<String> name,
+            @Doc("its account key") Optional<PublicKey> account,
+            @Doc("its stake") Optional<VotingPower> stake,
+            @Doc("in basis points") Optional<Integer> reputation,
+            @Doc("in basis points") Optional<Integer> age,
+            @Doc("status of its stake") Optional<String> status,
+
+            @Doc("the epoch in which its waiting change begins, as the queue stands now")
+            Optional<Epoch> changesIn) {
+        public static Stake of(Optional<ValidatorAccount> account, Map<PublicKey, Epoch> changes) {
+            return new Stake(
+                    account.map(ValidatorAccount::name).filter(name -> !name.isEmpty()),
+                    account.map(ValidatorAccount::account),
+                    account.map(ValidatorAccount::stake),
+                    account.map(known -> known.score().reputation()),
+                    account.map(known -> known.score().age()),
+                    account.map(known -> known.status().label()),
+                    account.map(known -> changes.get(known.account())));
+        }
+    }
+
+    public record VoteLine(
+            @Doc("kind of the vote") VoteKind kind,
+            @Doc("view of the vote") View view,
+            @Doc("time since this node received it") long agoMillis) {}
+
+    public record Faults(
+            @Doc("evidence that is not on chain yet") List<Pending> pending,
+            @Doc("total number of penalties") long penaltyCount,
+            @Doc("the penalties of this page, newest first") List<Penalty> penalties) {}
+
+    public record Pending(
+            @Doc("epoch of the fault") Epoch epoch,
+            @Doc("view of the fault") View view,
+
+            @Doc("the validators at fault, in the set of that epoch")
+            List<NamedValidator> validators,
+
+            @Doc("kind of fault") String reason,
+            @Doc("the proof in words") String proof,
+            @Doc("the proof, which can be verified offline") Bytes bytes) {}
+
+    public record Penalty(
+            @Doc("the account that lost stake") PublicKey account,
+            @Doc("its consensus key at that time") PublicKey publicKey,
+            @Doc("its name, if it has one") Optional<String> name,
+            @Doc("kind of fault") String reason,
+            @Doc("epoch of the fault") Epoch epoch,
+            @Doc("view of the fault") View view,
+            @Doc("lost stake") VotingPower penalty,
+            @Doc("remaining stake") VotingPower stakeLeft,
+            @Doc("the evidence's hash") Hash evidence,
+            @Doc("the block that contains it") Height height,
+            @Doc("that block's time") BlockTime timeMillis,
+            @Doc("the transaction that contains it") TransactionId txId,
+
+            @Doc("the evidence, which can be verified offline, if it was asked for and its block is stored")
+            Optional<Bytes> bytes) {}
+
+    public record GrantState(
+            @Doc("the account that gets the stake") PublicKey account,
+            @Doc("the additional stake") VotingPower amount,
+
+            @Doc("whether a quorum has signed, so that the account has the stake")
+            boolean executed,
+
+            @Doc("power of the validators that have signed, before the execution")
+            VotingPower power,
+
+            @Doc("power that a quorum needs") VotingPower quorumPower,
+
+            @Doc("validators that have signed; empty after the execution")
+            List<Voter> signed,
+
+            @Doc("validators that have not signed; empty after the execution")
+            List<Voter> missing,
+
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record Voter(
+            @Doc("its name, if it has one") Optional<String> name,
+            @Doc("its account key") PublicKey account,
+            @Doc("its voting power") VotingPower power) {
+        public static Voter of(Validator validator, ValidatorAccount account) {
+            return new Voter(
+                    Optional.of(account.name()).filter(name -> !name.isEmpty()), account.account(), validator.power());
+        }
+    }
+
+    public record Quorums(
+            @Doc("number of nodes, n") long activeNodes,
+
+            @Doc("votes that decide by majority: floor(n/2) + 1")
+            long minimum,
+
+            @Doc("floor(3n/4) + 1") long optimal,
+
+            @Doc("votes that make a block final: ceil(2n/3)")
+            VotingPower finality,
+
+            @Doc("how many may be offline while blocks still become final")
+            long toleratedCrashes,
+
+            @Doc("how many may be Byzantine: the largest f with 3f < n")
+            VotingPower toleratedByzantine,
+
+            @Doc("timeout of a view that starts now") long expectedTimeoutMillis) {}
+
+    public record Health(
+            @Doc("whether the node follows the chain, and knows of no damage in its database")
+            boolean healthy,
+
+            @Doc("why the node is not healthy") Optional<String> reason,
+
+            @Doc("following the chain, not catching up, and signing if it is a validator")
+            boolean ready,
+
+            @Doc("whether new blocks become final; false while this node catches up on old ones")
+            boolean finalizing,
+
+            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED, DISK_STALLED or STOPPED")
+            String progress,
+
+            @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
+            String signing,
+
+            @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")
+            String phase,
+
+            @Doc("what the view waits for, in words") String waitingFor,
+            @Doc("height of the highest final block") Height finalizedHeight,
+            @Doc("its block time") BlockTime finalizedTimeMillis,
+
+            @Doc("time since then by most validators' clocks, at least 0")
+            long sinceFinalizedMillis,
+
+            @Doc("views entered since the last finality") long viewsSinceFinality,
+            @Doc("connected peers") int peers,
+            @Doc("total power of the set, W") VotingPower totalPower,
+
+            @Doc("power of the connected validators, including this node")
+            VotingPower connectedPower,
+
+            @Doc("power that a quorum needs") VotingPower quorumPower,
+
+            @Doc("whether the connected validators are a quorum")
+            boolean quorumConnected,
+
+            @Doc("validators that are not connected, or from which nothing comes")
+            List<NamedValidator> notConnected,
+
+            @Doc("those of them that this node has banned") List<BannedValidator> banned,
+
+            @Doc("those of them whose node is connected, but with another key than the chain names")
+            List<NamedValidator> wrongKey,
+
+            @Doc("validators that are connected and do not vote, though others do")
+            List<SilentValidator> notVoting,
+
+            @Doc("validators that send this node far more signatures than the chain needs")
+            List<FloodingValidator> flooding,
+
+            @Doc("how far this machine's clock is ahead of most validators'")
+            long clockAheadMillis,
+
+            @Doc("other validators whose clocks are wrong") List<WrongClock> wrongClocks,
+
+            @Doc("damage in this node's database, and a stall of its disk now or in the last 10 minutes")
+            List<DiskProblem> disk,
+
+            @Doc("the height that this node is catching up to")
+            Optional<Long> syncTarget) {}
+
+    public record DiskProblem(
+            @Doc("what is wrong, in words") String problem,
+            @Doc("what to do") String remedy) {}
+
+    public record SilentValidator(
+            NamedValidator member,
+
+            @Doc("time since its last vote, or since this node expected the first")
+            long silentMillis) {}
+
+    public record FloodingValidator(
+            NamedValidator member,
+            @Doc("the peer ids of its connected nodes") List<PeerId> peers,
+
+            @Doc("signatures in its recent messages, per second")
+            long signaturesPerSecond) {}
+
+    public record BannedValidator(
+            NamedValidator member,
+            @Doc("the peer id of its node") PeerId peer,
+            @Doc("time until the ban ends") long leftMillis) {}
+
+    public record WrongClock(
+            NamedValidator member,
+
+            @Doc("how far its clock is ahead of most validators'")
+            long aheadMillis) {}
+
+    public record Recent(
+            @Doc("this machine's clock, in milliseconds since 1970")
+            long timeMillis,
+
+            @Doc("final blocks, lowest first") List<BlockLine> blocks,
+
+            @Doc("height of the newest final block since the node started")
+            Optional<Height> newestHeight,
+
+            @Doc("the last rounds, oldest first") List<RoundLine> rounds) {}
+
+    public record BlockLine(
+            @Doc("its height") Height height,
+            @Doc("epoch of the finalization") Epoch epoch,
+            @Doc("view of the finalization") View view,
+            @Doc("number of transactions") int transactionCount,
+
+            @Doc("when it was final and on disk, in milliseconds since 1970")
+            long finalMillis,
+
+            @Doc("time from first seeing its proposal until then")
+            Optional<Long> latencyMicros) {}
+
+    public record RoundLine(
+            @Doc("its epoch") Epoch epoch,
+            @Doc("its view") View view,
+            @Doc("index of its leader") ValidatorIndex leader,
+
+            @Doc("time from entering the round to seeing its proposal")
+            Optional<Long> proposedMicros,
+
+            @Doc("counted votes, in order of arrival") List<VoteArrival> votes,
+
+            @Doc("formed or received certificates, in order of arrival")
+            List<CertificateArrival> certificates) {}
+
+    public record VoteArrival(
+            @Doc("index of the validator") ValidatorIndex index,
+            @Doc("kind of the vote") VoteKind kind,
+            @Doc("time since the round was entered") long afterMicros) {}
+
+    public record CertificateArrival(
+            @Doc("kind of its votes") VoteKind kind,
+            @Doc("time since the round was entered") long afterMicros) {}
+}

@@ -1,0 +1,113 @@
+package io.quorate.api.rpc;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
+import java.util.List;
+import java.util.Optional;
+
+/** The answers of the methods {@code system.*} and {@code kv.*}. */
+public final class LedgerAnswers {
+    private LedgerAnswers() {}
+
+    /** The result of a call that changes a decision: its new state. */
+    public record Changed(
+            @Doc("the decision's state") DecisionJson decision,
+            @Doc("height of the block with the transaction") Height height,
+            @Doc("id of the transaction") TransactionId txId,
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record Registered(
+            @Doc("true") boolean registered,
+            @Doc("the key that votes for the instance") PublicKey publicKey,
+            @Doc("height of the block with the transaction") Height height,
+            @Doc("id of the transaction") TransactionId txId) {}
+
+    public record State(
+            @Doc("the same as asOf.height") Height height,
+            @Doc(AsOf.DOC) AsOf asOf,
+
+            @Doc("the requested decision") Optional<DecisionJson> decision,
+            @Doc("the requested instance") Optional<Instance> instance,
+
+            @Doc("summary of the ledger, if neither was requested")
+            Optional<Totals> summary) {}
+
+    public record Instance(
+            @Doc("its id") String instanceId,
+            @Doc("the key that votes for it") PublicKey publicKey,
+            @Doc("the block that registered it") Height height,
+            @Doc("the transaction that registered it") TransactionId txId,
+            @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
+
+    public record Totals(
+            @Doc("the chain's name") String chain,
+            @Doc("the hash of its genesis") ChainId chainId,
+            @Doc("number of decisions") long decisions,
+            @Doc("decisions with a result") long decided,
+            @Doc("registered instances") long instances,
+            @Doc("number of keys in the key-value store") long keys,
+
+            @Doc("this page of decisions, the latest first") @Values(max = DecisionJson.PAGE)
+            List<DecisionJson.Line> latestDecisions) {}
+
+    public record Value(
+            @Doc("the key") String key,
+            @Doc("the value, if its bytes are UTF-8") Optional<String> value,
+            @Doc("the value's bytes") Bytes valueHex,
+            @Doc("the key that may change it") PublicKey owner,
+            @Doc("the block that last wrote it") Height height,
+            @Doc(AsOf.DOC) AsOf asOf) {}
+
+    public record Written(
+            @Doc("the key") String key,
+            @Doc("whether it had no value before") boolean created,
+            @Doc("the block that wrote it") Height height,
+            @Doc("the transaction") TransactionId txId) {}
+
+    public record Voted(
+            @Doc("whether the vote counts; false while the circuit is open")
+            boolean voted,
+
+            @Doc("whether the decision has its quorum") boolean quorumReached,
+
+            @Doc("the decided value, if there is one; omitted if the values of a batch are too long together")
+            Optional<String> finalDecision,
+
+            @Doc("the decision's status, if this vote closed it without a result")
+            Optional<String> closed,
+
+            @Doc("number of votes on the decision, including this one")
+            int voteCount,
+
+            @Doc("votes that it needs; for a supermajority, the weight behind one value")
+            Optional<Long> quorum,
+
+            @Doc("height of the block with the vote") Optional<Height> height,
+            @Doc("the transaction") Optional<TransactionId> txId,
+            @Doc("why the vote was not cast") Optional<String> reason) {
+
+        public Voted withoutDecision() {
+            return new Voted(voted, quorumReached, Optional.empty(), closed, voteCount, quorum, height, txId, reason);
+        }
+    }
+
+    public record BatchResult(
+            @Doc("one result per vote, in the same order") List<VoteOfBatch> results) {}
+
+    public record VoteOfBatch(
+            Voted vote,
+
+            @Doc("why the vote was not cast or is not final")
+            Optional<VoteError> error) {}
+
+    public record VoteError(
+            @Doc("the same code as for a single vote") int code,
+            @Doc("the reason in words") String message,
+            @Doc("details, as for a single vote") Optional<ObjectNode> data) {}
+}

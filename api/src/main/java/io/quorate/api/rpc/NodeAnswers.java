@@ -1,0 +1,72 @@
+package io.quorate.api.rpc;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.TransactionId;
+import java.util.List;
+import java.util.Optional;
+
+/** The answers of the methods {@code net.*} and {@code node.*}. */
+public final class NodeAnswers {
+    private NodeAnswers() {}
+
+    public record Added(
+            @Doc("whether it is dialled; net.peers shows whether it is connected. False if it is this node itself,"
+                    + " the address is known already, or there are too many")
+            boolean added,
+
+            @Doc("its peer id") PeerId id) {}
+
+    public record Banned(
+            @Doc("false if the peer is reserved") boolean banned,
+            @Doc("its peer id") PeerId id) {}
+
+    public record Peers(
+            @Doc("number of connected peers") int count,
+            @Doc("the connected peers") List<Peer> peers) {}
+
+    public record Peer(
+            @Doc("its peer id") PeerId id,
+            @Doc("its address") String address,
+
+            @Doc("inbound if the peer dialled this node") @Values(oneOf = {"inbound", "outbound"})
+            String direction,
+
+            @Doc("its name, if it is a validator") Optional<String> validator,
+            @Doc("its consensus key") Optional<PublicKey> validatorKey,
+
+            @Doc("time since it last sent anything; an idle peer does every 5 s")
+            long silentMillis,
+
+            @Doc("the highest final block it has reported") long finalizedHeight,
+            @Doc("bytes received from it") long bytesIn,
+            @Doc("bytes sent to it") long bytesOut,
+
+            @Doc("points for misbehaviour; they halve every ten minutes, and a peer with 100 is banned")
+            int faultPoints) {}
+
+    public record Rotated(
+            @Doc("the new consensus key") PublicKey publicKey,
+            @Doc("the epoch from which on it votes") Epoch epoch,
+            @Doc("height of the block with the transaction") Height height,
+            @Doc("id of the transaction") TransactionId txId) {}
+
+    public record Snapshot(
+            @Doc("path of the copy") String path,
+            @Doc("height of its highest block") Height height,
+            @Doc("id of that block") BlockId blockId,
+            @Doc("the root of the state after it") Hash stateRoot) {}
+
+    public record Pruned(
+            @Doc("the height from which on all blocks are stored")
+            Height oldest,
+
+            @Doc("number of removed blocks") int removed,
+            @Doc("whether there are more to remove") boolean more) {}
+}

@@ -1,0 +1,44 @@
+package io.quorate.api.rpc;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.receipt.ResultJson;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import java.util.Optional;
+
+/** The answers of the methods {@code tx.*}. */
+public final class TransactionAnswers {
+    private TransactionAnswers() {}
+
+    public record ReceiptView(
+            ResultJson result,
+            @Doc("the reason of a failure in words") Optional<String> message) {
+        public static ReceiptView of(TransactionResult result, ModuleSchemas schemas) {
+            return new ReceiptView(
+                    ResultJson.of(result),
+                    result instanceof TransactionResult.Failed failed
+                            ? Optional.of(schemas.message(failed))
+                            : Optional.empty());
+        }
+    }
+
+    public record Report(
+            @Doc("the transaction's id") TransactionId id,
+
+            @Doc("EXECUTED: in a final block; PENDING: not yet; EXPIRED: never; UNKNOWN: this node cannot tell")
+            TransactionStatus status,
+
+            @Doc("the block it is in, if the node has that") Optional<Height> height,
+            @Doc("that block's id") Optional<BlockId> blockId,
+            @Doc("its index in that block, from 0") Optional<Integer> index,
+            @Doc("the outcome, if the node has the block") Optional<ReceiptView> receipt,
+
+            @Doc("the status in words, if there is no receipt")
+            Optional<String> reason,
+
+            @Doc("the snapshot of the state, if one was read")
+            Optional<AsOf> asOf) {}
+}

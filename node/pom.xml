@@ -133,8 +133,8 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <targetPath>io/quorate/node/config/chains</targetPath>
         <directory>${project.basedir}/../config/chains</directory>
+        <targetPath>io/quorate/node/config/chains</targetPath>
       </resource>
     </resources>
     <plugins>

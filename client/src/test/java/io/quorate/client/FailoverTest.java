@@ -39,7 +39,8 @@ class FailoverTest {
     private static final String DOWN = "http://127.0.0.1:1";
     private static final String STALE = "'error':{'code':-32012,'message':'stale'}";
     private static final String FULL = "'error':{'code':-32001,'data':{'code':'MEMPOOL_FULL'}}";
-    private static final String VALUE = "'result':{'valueHex':'61','asOf':{'height':9,'timeMillis':5}}";
+    private static final String VALUE =
+            "'result':{'key':'k','valueHex':'61','owner':'0a','height':2,'asOf':{'height':9,'timeMillis':5,'stale':false}}";
     private static final String DROP = "";
 
     private final List<HttpServer> servers = new ArrayList<>();
@@ -83,7 +84,8 @@ class FailoverTest {
     }
 
     private String executed() {
-        return "'result':{'id':'" + transaction.id() + "','status':'EXECUTED','height':7,'receipt':{'ok':true}}";
+        return "'result':{'id':'" + transaction.id()
+                + "','status':'EXECUTED','height':7,'receipt':{'ok':true,'results':[]}}";
     }
 
     private static JsonNode call(QuorateClient client, String method) throws Exception {

@@ -22,7 +22,7 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.Validator;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -159,8 +159,9 @@ class OfflineVerifierTest {
     @Test
     void aReceiptOfAnAlmostIdenticalGenesisIsRefused() {
         decide();
-        byte[] other = chain.genesisFile.clone();
-        Genesis foreign = GenesisFormat.parse(Arrays.copyOf(other, other.length - 1), "without its last line feed");
+        String other =
+                new String(chain.genesisFile, StandardCharsets.UTF_8).replace("\"age\" : true", "\"age\" : false");
+        Genesis foreign = GenesisFormat.parse(other.getBytes(StandardCharsets.UTF_8), "with one other setting");
 
         assertThat(new OfflineVerifier(foreign).verify(chain.receipt("decision", "upgrade-7"), Optional.empty()))
                 .isInstanceOfSatisfying(

@@ -5,10 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.protobuf.Empty;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.LoadedChain;
 import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.api.rpc.ChainAnswers;
+import io.quorate.api.rpc.ModuleAnswers;
+import io.quorate.chain.SchemaCodec;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvModule;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -72,6 +81,15 @@ class QuorateClientTest {
         body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":" + result + "}";
     }
 
+    private void answersHead(long height, Number timeMillis) {
+        ChainAnswers.Header header = ChainAnswers.Header.of(
+                LoadedChain.of(chain.genesis).genesisBlock().block().header());
+        answers(Json.of(new ChainAnswers.Head(header, Height.ZERO))
+                .put("height", height)
+                .putPOJO("timeMillis", timeMillis)
+                .toString());
+    }
+
     private Transaction transaction() {
         return chain.transaction(DevelopmentKeys.ALICE.account().signer(), new QuorumOperation.RegisterInstance("a"));
     }
@@ -79,7 +97,8 @@ class QuorateClientTest {
     @Test
     void aTransactionIsFinalOrPendingAsTheNodeSays() throws Exception {
         Transaction transaction = transaction();
-        answers("{\"id\":\"" + transaction.id() + "\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"0a\"]}}");
+        answers("{\"id\":\"" + transaction.id()
+                + "\",\"status\":\"EXECUTED\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"0a\"]}}");
 
         Submission done = client().submit(transaction, Duration.ofSeconds(3));
 
@@ -96,8 +115,8 @@ class QuorateClientTest {
     @Test
     void aPendingTransactionCanBeAwaited() throws Exception {
         TransactionId id = transaction().id();
-        answers("{\"id\":\"" + id + "\",\"height\":9,\"receipt\":"
-                + "{\"ok\":false,\"operation\":1,\"code\":\"NOT_FOUND\",\"details\":\"02\"}}");
+        answers("{\"id\":\"" + id + "\",\"status\":\"EXECUTED\",\"height\":9,\"receipt\":"
+                + "{\"ok\":false,\"operation\":1,\"module\":\"kv\",\"code\":\"NOT_FOUND\",\"details\":\"02\"}}");
 
         assertThat(client().await(id, Optional.empty(), Duration.ofSeconds(20)))
                 .isEqualTo(new Submission.Final(
@@ -115,15 +134,16 @@ class QuorateClientTest {
 
     @Test
     void anAnswerAboutAnotherTransactionIsRefused() {
-        String other = "{\"id\":\"" + "0".repeat(64) + "\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[]}}";
-        for (String answer : List.of(other, "{\"id\":\"" + "0".repeat(64) + "\"}", "{}", "null", "7")) {
+        String other = "{\"id\":\"" + "0".repeat(64)
+                + "\",\"status\":\"EXECUTED\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[]}}";
+        for (String answer : List.of(other, "{\"id\":\"" + "0".repeat(64) + "\",\"status\":\"PENDING\"}")) {
             answers(answer);
             assertThatThrownBy(() -> client().submit(transaction(), Duration.ZERO))
-                    .as(answer)
-                    .isInstanceOf(IOException.class);
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("another transaction");
             assertThatThrownBy(() -> client().await(transaction(), Duration.ZERO))
-                    .as(answer)
-                    .isInstanceOf(IOException.class);
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("another transaction");
         }
     }
 
@@ -134,13 +154,14 @@ class QuorateClientTest {
                 "{}",
                 "{\"ok\":1}",
                 "{\"ok\":false}",
-                "{\"ok\":false,\"operation\":-1,\"code\":\"A\",\"message\":\"b\"}",
-                "{\"ok\":false,\"operation\":0,\"code\":7,\"message\":\"b\"}",
+                "{\"ok\":false,\"operation\":-1,\"code\":\"A\",\"module\":\"kv\",\"details\":\"\"}",
+                "{\"ok\":false,\"operation\":0,\"code\":7,\"module\":\"kv\",\"details\":\"\"}",
                 "{\"ok\":true,\"results\":[\"xy\"]}")) {
-            answers("{\"id\":\"" + id + "\",\"height\":7,\"receipt\":" + receipt + "}");
+            answers("{\"id\":\"" + id + "\",\"status\":\"EXECUTED\",\"height\":7,\"receipt\":" + receipt + "}");
             assertThatThrownBy(() -> client().await(id, Optional.empty(), Duration.ZERO))
                     .as(receipt)
-                    .isInstanceOf(IOException.class);
+                    .isInstanceOf(IOException.class)
+                    .hasMessageMatching("malformed answer: (receipt[.]|the result)[^;]*");
         }
     }
 
@@ -148,12 +169,12 @@ class QuorateClientTest {
     @Test
     void aTimeFarAheadOfTheClockIsRefused() throws Exception {
         long now = System.currentTimeMillis();
-        answers("{\"height\":3,\"timeMillis\":" + (now + 50_000) + "}");
+        answersHead(3, now + 50_000);
         assertThat(client().expiry(Duration.ofMinutes(2)).millis()).isGreaterThanOrEqualTo(now + 170_000);
-        for (String time : List.of("" + (now + 3_600_000), "9223372036854775807", "-1", "1.5")) {
-            answers("{\"height\":3,\"timeMillis\":" + time + "}");
+        for (Number time : List.<Number>of(now + 3_600_000, Long.MAX_VALUE, -1, 1.5)) {
+            answersHead(3, time);
             assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2)))
-                    .as(time)
+                    .as("%s", time)
                     .isInstanceOf(IOException.class);
         }
     }
@@ -165,7 +186,7 @@ class QuorateClientTest {
     void theExpiryAfterAnOutageIsBasedOnTheClock() throws Exception {
         long now = System.currentTimeMillis();
         for (int height : List.of(0, 3)) {
-            answers("{\"height\":" + height + ",\"timeMillis\":" + (now - 3_600_000) + "}");
+            answersHead(height, now - 3_600_000);
             assertThat(client().expiry(Duration.ofMinutes(2)).millis()).isGreaterThanOrEqualTo(now + 120_000);
             assertThat(client().time().millis()).isEqualTo(now - 3_600_000);
         }
@@ -218,7 +239,8 @@ class QuorateClientTest {
         assertThat(client().receipt(new About.Decision("asked"), Optional.empty())
                         .claim())
                 .isNotNull();
-        for (About about : List.of(new About.Decision("other"), new About.Key("asked"))) {
+        for (About about :
+                List.of(new About.Decision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
             assertThatThrownBy(() -> client().receipt(about, Optional.of(new Height(3))))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("about something else");
@@ -232,6 +254,10 @@ class QuorateClientTest {
                 List.of("null", "7", "[]", "{}", "{\"height\":-1,\"receipt\":{}}", "{\"receipt\":{\"ok\":true}}")) {
             answers(strange);
             assertThatThrownBy(() -> client().time()).as(strange).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> client().submit(transaction(), Duration.ZERO))
+                    .as(strange)
+                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> client().schemas()).as(strange).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> client().chain()).as(strange).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> client().await(transaction(), Duration.ZERO))
                     .as(strange)
@@ -260,6 +286,17 @@ class QuorateClientTest {
     }
 
     @Test
+    void aNodeCannotRedefineABuiltInModule() throws Exception {
+        Empty none = Empty.getDefaultInstance();
+        Bytes forged = Bytes.of(SchemaCodec.encode(ModuleSchema.of("kv", 1, none, none, none, none))
+                .toByteArray());
+        answers(Json.of(new ModuleAnswers.Modules(List.of(new ModuleAnswers.Description("kv", 1, List.of(), forged))))
+                .toString());
+
+        assertThat(client().schemas().find("kv")).contains(KvModule.SCHEMA);
+    }
+
+    @Test
     void onlyHttpUrlsAreAccepted() {
         for (String bad : List.of("", "nowhere", "ftp://a", "http://", "http:// a")) {
             assertThatThrownBy(() -> QuorateClient.at(bad)).as(bad).isInstanceOf(IllegalArgumentException.class);
@@ -269,7 +306,7 @@ class QuorateClientTest {
 
     @Test
     void aTimeFarAheadMayComeFromClocksThatWereFast() {
-        answers("{\"height\":3,\"timeMillis\":" + (System.currentTimeMillis() + 3_600_000) + "}");
+        answersHead(3, System.currentTimeMillis() + 3_600_000);
 
         assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2))).hasMessageContaining("clocks were once fast");
     }

@@ -2,9 +2,11 @@ package io.quorate.e2e;
 
 import static io.quorate.crypto.keystore.DevelopmentKeys.ALICE;
 import static io.quorate.crypto.keystore.DevelopmentKeys.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Empty;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.KeyProofs;
@@ -252,6 +254,7 @@ final class LedgerFailures {
         String topic = ledger.name("topic");
         switch (code) {
             case "MALFORMED_OPERATION" -> evidenceInCompany(sender);
+            case "UNKNOWN_MODULE" -> refused(code, sender, Operation.of("escrow", Empty.getDefaultInstance()));
             case "NOT_REGISTERED" -> fails(code, sender, vote(one, topic, "yes"));
             case "NOT_OWNER" -> {
                 ledger.succeed(sender, List.of(register(one), put(one, "mine")));
@@ -344,20 +347,19 @@ final class LedgerFailures {
             case "TOO_MANY_KEYS" -> fails(code, sender, many(LedgerByCurl.KEYS + 1, name -> put(name, "a")));
             case "STATE_QUOTA_EXCEEDED" ->
                 fails(code, sender, many(2, name -> put(name, "x".repeat(LedgerByCurl.BYTES / 2))));
-            case "JAILED_FOR_GOOD",
-                    "JAILED",
-                    "NO_STAKE",
-                    "ALREADY_GRANTED",
-                    "ALREADY_PUNISHED",
-                    "LINE_FULL",
-                    "EVIDENCE_TOO_OLD",
-                    "WORK_LIMIT_EXCEEDED" -> throw new IllegalStateException(code + " has a test of its own");
             default -> throw new IllegalStateException(code + " has no test");
         }
     }
 
     private void fails(String code, Signer sender, Operation... operations) throws Exception {
         ledger.fails(code, sender, List.of(operations));
+    }
+
+    /** A node does not admit a transaction that fails whatever the state is. */
+    private void refused(String code, Signer sender, Operation... operations) throws Exception {
+        JsonNode error = ledger.at(ALICE)
+                .error("tx.submit", LedgerByCurl.submission(ledger.transaction(sender, List.of(operations))));
+        assertThat(error.at("/data/code").asText()).isEqualTo(code);
     }
 
     private interface Maker {
@@ -381,7 +383,7 @@ final class LedgerFailures {
     /** Evidence must be the only operation in its transaction. The check for malformed operations comes first. */
     private void evidenceInCompany(Signer sender) throws Exception {
         Operation evidence = equivocation(seat(), ALICE.validator().signer(), 1);
-        fails("MALFORMED_OPERATION", sender, new StakingOperation.Leave(), evidence);
+        refused("MALFORMED_OPERATION", sender, new StakingOperation.Leave(), evidence);
     }
 
     private ObjectNode seat() throws Exception {
@@ -424,7 +426,7 @@ final class LedgerFailures {
         ledger.succeed(sender, List.of(register(instance), vote(instance, topic, "yes", 1)));
         ledger.await(ledger.now().plus(Duration.ofSeconds(2)));
         Operation prune = new QuorumOperation.PruneDecision(topic);
-        fails("NOT_INSTANCE_OWNER", ledger.newAccount(), prune);
+        fails("NOT_OWNER", ledger.newAccount(), prune);
         fails("ALREADY_PRUNED", sender, prune, prune);
     }
 }

@@ -19,10 +19,10 @@ import static io.quorate.e2e.LedgerFailures.text;
 import static io.quorate.e2e.LedgerFailures.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.junit.jupiter.params.provider.EnumSource.Mode.EXCLUDE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.slashing.Slash;
@@ -35,6 +35,7 @@ import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.e2e.LedgerFailures.Sealed;
+import io.quorate.ledger.Ledger;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.Decision.Status;
 import io.quorate.ledger.decisions.Electorate;
@@ -58,6 +59,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -67,7 +69,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests every row of ledger.md's tables with {@code curl} on three validators. There is one test for each row, and one
@@ -700,22 +703,27 @@ class LedgerTableTest {
 
     // ---- ledger.md, Decisions: codes
 
-    /**
-     * The excluded codes appear in the test of the validators' operations, except for two: see this class's comment.
-     */
-    @ParameterizedTest(name = "{0}")
-    @EnumSource(
-            mode = EXCLUDE,
-            names = {
+    /** The codes that modules declare, except those of the test of the validators' operations and of unit tests. */
+    static Stream<String> codes() {
+        Set<String> elsewhere = Set.of(
                 "JAILED_FOR_GOOD",
                 "JAILED",
                 "NO_STAKE",
                 "ALREADY_GRANTED",
                 "ALREADY_PUNISHED",
                 "LINE_FULL",
-                "WORK_LIMIT_EXCEEDED",
-                "EVIDENCE_TOO_OLD"
-            })
+                "EVIDENCE_TOO_OLD",
+                "TOO_MANY_REVEALS");
+        return Ledger.SCHEMAS.all().stream()
+                .flatMap(schema -> schema.failures().stream())
+                .map(FailureReason::code)
+                .distinct()
+                .filter(code -> !elsewhere.contains(code));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"MALFORMED_OPERATION", "UNKNOWN_MODULE"})
+    @MethodSource("codes")
     void code(String code) throws Exception {
         failures().provoke(code);
     }

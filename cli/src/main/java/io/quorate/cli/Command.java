@@ -1,6 +1,39 @@
 package io.quorate.cli;
 
+import io.quorate.cli.audit.ForensicsCommand;
+import io.quorate.cli.audit.ReceiptCommand;
+import io.quorate.cli.audit.VerifyCommand;
 import io.quorate.cli.bench.BenchCommand;
+import io.quorate.cli.decisions.CommitCommand;
+import io.quorate.cli.decisions.DecisionCommand;
+import io.quorate.cli.decisions.GateCommand;
+import io.quorate.cli.decisions.OpenCommand;
+import io.quorate.cli.decisions.RegisterCommand;
+import io.quorate.cli.decisions.RevealCommand;
+import io.quorate.cli.decisions.VoteCommand;
+import io.quorate.cli.devnet.DevnetCommand;
+import io.quorate.cli.genesis.GenesisCommand;
+import io.quorate.cli.genesis.TestnetCommand;
+import io.quorate.cli.keys.KeyCommand;
+import io.quorate.cli.node.NodeCommand;
+import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.simulate.ReplayCommand;
+import io.quorate.cli.simulate.SimulateCommand;
+import io.quorate.cli.status.DiagnoseCommand;
+import io.quorate.cli.status.PeersCommand;
+import io.quorate.cli.status.StatusCommand;
+import io.quorate.cli.status.TopCommand;
+import io.quorate.cli.store.InspectCommand;
+import io.quorate.cli.store.RestartCommand;
+import io.quorate.cli.store.SnapshotCommand;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.CallCommand;
+import io.quorate.cli.transactions.KvCommand;
+import io.quorate.cli.transactions.QueryCommand;
+import io.quorate.cli.transactions.SendCommand;
+import io.quorate.cli.transactions.TxCommand;
+import io.quorate.cli.validators.GrantCommand;
+import io.quorate.cli.validators.ValidatorCommand;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +92,7 @@ enum Command {
     Object create(Context context, String subcommand) {
         Terminal terminal = context.terminal();
         return switch (this) {
-            case NODE -> new NodeCommand(context);
+            case NODE -> new NodeCommand(terminal, context.runner());
             case DEVNET -> new DevnetCommand(terminal);
             case STATUS -> new StatusCommand(terminal);
             case TOP -> new TopCommand(terminal);

@@ -1,6 +1,10 @@
 package io.quorate.cli;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.cli.node.NodeCommand;
+import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.terminal.SystemText;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.keystore.KeystoreException;
 import io.quorate.crypto.provider.CorrettoProvider;
@@ -106,7 +110,7 @@ public final class Main {
     }
 
     /** Runs the command line and returns the exit status. Never throws. */
-    static int run(String[] args, Terminal terminal, NodeRunner runner) {
+    public static int run(String[] args, Terminal terminal, NodeRunner runner) {
         List<String> words = Arrays.asList(args);
         try {
             return execute(words, new Command.Context(terminal, runner));

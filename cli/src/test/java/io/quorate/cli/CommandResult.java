@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

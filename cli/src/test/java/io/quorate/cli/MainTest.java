@@ -3,6 +3,8 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.node.NodeRunner;
+import io.quorate.cli.terminal.CliJson;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;

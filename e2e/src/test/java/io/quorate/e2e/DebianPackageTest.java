@@ -78,7 +78,7 @@ class DebianPackageTest {
         assertThat(ran.status()).as(ran.err()).isZero();
         assertThat(ran.out().lines())
                 .contains(
-                        "io.quorate.cli.KeyCommand source: shared objects file",
+                        "io.quorate.cli.keys.KeyCommand source: shared objects file",
                         "org.bouncycastle.math.ec.rfc8032.Ed25519 source: shared objects file");
     }
 

@@ -21,7 +21,7 @@ class ShortCommandTest {
 
         assertThat(ran.status()).isZero();
         assertThat(ran.err().lines())
-                .anyMatch(line -> line.startsWith("io.quorate.cli.KeyCommand "))
+                .anyMatch(line -> line.startsWith("io.quorate.cli.keys.KeyCommand "))
                 .noneMatch(line -> line.matches("(com.amazon|io.netty|org.rocksdb|ch.qos|jdk.internal.net.http).*"));
     }
 

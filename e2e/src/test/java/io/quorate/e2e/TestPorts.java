@@ -1,6 +1,6 @@
 package io.quorate.e2e;
 
-import io.quorate.cli.FreePorts;
+import io.quorate.cli.devnet.FreePorts;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**

@@ -36,9 +36,9 @@ public final class BasePath implements AutoCloseable {
     private static final String FORMAT_FILE = "format";
     private static final String FORMAT_PREFIX = "quorate base path ";
     private static final int FORMAT_MAX_BYTES = 64;
-    static final String DATABASE = "db";
+    public static final String DATABASE = "db";
     private static final String KEYSTORE = "keystore";
-    static final String SNAPSHOTS = "snapshots";
+    public static final String SNAPSHOTS = "snapshots";
     static final String JOURNAL = "journal";
     static final String NETWORK = "net";
     private static final List<String> DIRECTORIES = List.of(DATABASE, JOURNAL, KEYSTORE, NETWORK);
@@ -118,7 +118,7 @@ public final class BasePath implements AutoCloseable {
         DIRECTORIES.forEach(directory -> makeDirectory(root.resolve(directory)));
     }
 
-    static void mark(Path directory) {
+    public static void mark(Path directory) {
         makeDirectory(directory);
         writeDurably(directory, FORMAT_FILE, FORMAT_PREFIX + FORMAT + "\n");
     }
@@ -144,12 +144,12 @@ public final class BasePath implements AutoCloseable {
         return root.resolve(NETWORK);
     }
 
-    Path snapshots() {
+    public Path snapshots() {
         return root.resolve(SNAPSHOTS);
     }
 
     /** Where to unpack a native library if the temporary directory fails. No code is loaded from another party's directory. */
-    Path libraryFallback() {
+    public Path libraryFallback() {
         return readOnly ? Path.of(System.getProperty("user.home")) : root;
     }
 
@@ -186,7 +186,7 @@ public final class BasePath implements AutoCloseable {
         }
     }
 
-    static void syncNames(Path directory) throws IOException {
+    public static void syncNames(Path directory) throws IOException {
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);
         }
@@ -239,7 +239,7 @@ public final class BasePath implements AutoCloseable {
     }
 
     /** Writes a small file atomically and durably. */
-    static void writeDurably(Path directory, String name, String text) {
+    public static void writeDurably(Path directory, String name, String text) {
         Path temporary = directory.resolve(name + ".new");
         try (FileChannel channel = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
@@ -259,7 +259,7 @@ public final class BasePath implements AutoCloseable {
     }
 
     /** Why a file cannot be used, and what to do, for the end of a message. */
-    static String advised(@Nullable String reason) {
+    public static String advised(@Nullable String reason) {
         boolean denied = String.valueOf(reason).toLowerCase(Locale.ROOT).contains("permission denied");
         return " (" + reason + "): "
                 + (denied
@@ -267,12 +267,12 @@ public final class BasePath implements AutoCloseable {
                         : "check the disk and its free space");
     }
 
-    static String advised(IOException e) {
+    public static String advised(IOException e) {
         return advised(reason(e));
     }
 
     /** The reason of an exception in words. The message of a file system exception may be only a path. */
-    static String reason(IOException e) {
+    public static String reason(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }

@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** The lock on the file {@code lock} of a base path: exclusive for a writer, shared among readers. */
-final class BasePathLock implements AutoCloseable {
+public final class BasePathLock implements AutoCloseable {
     private static final String NAME = "lock";
     private static final int PID_BYTES = 24;
 
@@ -26,7 +26,7 @@ final class BasePathLock implements AutoCloseable {
     }
 
     /** Creates the file if it is missing, and notes this process's id in it unless it is a hard link. */
-    static BasePathLock exclusive(Path root) {
+    public static BasePathLock exclusive(Path root) {
         Path path = root.resolve(NAME);
         if (Files.isSymbolicLink(path)) {
             throw FileChecks.linked(path);

@@ -1,6 +1,8 @@
 package io.quorate.storage;
 
 import io.quorate.protocol.port.StorageException;
+import io.quorate.storage.journal.JournalMarker;
+import io.quorate.storage.snapshot.StagingDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -15,29 +15,29 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes and decodes the keys and small values of the {@link Column}s. Decoders throw {@code IllegalArgumentException}
+ * Encodes and decodes the keys and small values of the {@code Column}s. Decoders throw {@code IllegalArgumentException}
  * for malformed bytes.
  */
-final class Records {
+public final class Records {
     private Records() {}
 
-    static byte[] key(Height height) {
+    public static byte[] key(Height height) {
         return ByteBuffer.allocate(Long.BYTES).putLong(height.number()).array();
     }
 
-    static byte[] key(Epoch epoch) {
+    public static byte[] key(Epoch epoch) {
         return ByteBuffer.allocate(Long.BYTES).putLong(epoch.number()).array();
     }
 
     /** A lower bound for the keys of certificates from this round on. It is greater than all keys of earlier rounds. */
-    static byte[] key(Round round) {
+    public static byte[] key(Round round) {
         return ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(round.epoch().number())
                 .putLong(round.view().number())
                 .array();
     }
 
-    static byte[] key(Certificate certificate) {
+    public static byte[] key(Certificate certificate) {
         return ByteBuffer.allocate(2 * Long.BYTES + 1)
                 .put(key(certificate.round()))
                 .put((byte) certificate.kind().code())
@@ -45,45 +45,45 @@ final class Records {
     }
 
     /** The key of a block that is not final. Several may have one height. */
-    static byte[] key(Block block) {
+    public static byte[] key(Block block) {
         return ByteBuffer.allocate(Long.BYTES + Hash.SIZE)
                 .put(key(block.height()))
                 .put(block.id().hash().toBytes())
                 .array();
     }
 
-    static Height height(byte[] bytes) {
+    public static Height height(byte[] bytes) {
         return new Height(exactly(bytes, Long.BYTES).getLong());
     }
 
     /** The head's height, and the epoch that the next block belongs to. */
-    record HeadMark(Height height, Epoch epoch) {}
+    public record HeadMark(Height height, Epoch epoch) {}
 
-    static byte[] encode(HeadMark mark) {
+    public static byte[] encode(HeadMark mark) {
         return ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(mark.height().number())
                 .putLong(mark.epoch().number())
                 .array();
     }
 
-    static HeadMark headMark(byte[] bytes) {
+    public static HeadMark headMark(byte[] bytes) {
         ByteBuffer in = exactly(bytes, 2 * Long.BYTES);
         return new HeadMark(new Height(in.getLong()), new Epoch(in.getLong()));
     }
 
-    static byte[] encode(Location location) {
+    public static byte[] encode(Location location) {
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(location.height().number())
                 .putInt(location.index())
                 .array();
     }
 
-    static Location location(byte[] bytes) {
+    public static Location location(byte[] bytes) {
         ByteBuffer in = exactly(bytes, Long.BYTES + Integer.BYTES);
         return new Location(new Height(in.getLong()), in.getInt());
     }
 
-    static byte[] encode(EpochStart start) {
+    public static byte[] encode(EpochStart start) {
         byte[] set = StoredForms.encode(start.set());
         return ByteBuffer.allocate(2 * Hash.SIZE + 2 * Long.BYTES + set.length)
                 .put(start.block().hash().toBytes())
@@ -94,7 +94,7 @@ final class Records {
                 .array();
     }
 
-    static EpochStart epochStart(Epoch epoch, byte[] bytes) {
+    public static EpochStart epochStart(Epoch epoch, byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
             BlockId block = new BlockId(hash(in));
@@ -115,7 +115,7 @@ final class Records {
         return Hash.of(bytes);
     }
 
-    static ByteBuffer exactly(byte[] bytes, int length) {
+    public static ByteBuffer exactly(byte[] bytes, int length) {
         if (bytes.length != length) {
             throw new IllegalArgumentException("a value of " + bytes.length + " bytes, not " + length);
         }

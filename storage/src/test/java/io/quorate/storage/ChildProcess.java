@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Runs a job of {@link Child} on a base path in another JVM. Closing it kills the process. */
-final class ChildProcess implements AutoCloseable {
+public final class ChildProcess implements AutoCloseable {
     private final Process process;
     private final BufferedReader output;
 
@@ -18,7 +18,7 @@ final class ChildProcess implements AutoCloseable {
         this.output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
-    static ChildProcess start(String job, Path basePath) throws IOException {
+    public static ChildProcess start(String job, Path basePath) throws IOException {
         return new ChildProcess(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
@@ -37,7 +37,7 @@ final class ChildProcess implements AutoCloseable {
     }
 
     /** Waits for the next line. */
-    String readLine() throws IOException {
+    public String readLine() throws IOException {
         return nextLine().orElseThrow(() -> new IOException("the child ended"));
     }
 

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.SigningJournal.Entry;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.blocks.RocksBlockStoreTest;
+import io.quorate.storage.journal.CrashingJournal;
+import io.quorate.storage.journal.FileSigningJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -42,16 +42,16 @@ import java.util.TreeMap;
 /**
  * Random well-formed blocks, votes and certificates. They are not valid, since the storage does not verify its data.
  */
-final class StoredSamples {
-    static final ChainId CHAIN = new ChainId(hash("chain"));
-    static final ChainId OTHER_CHAIN = new ChainId(hash("other chain"));
+public final class StoredSamples {
+    public static final ChainId CHAIN = new ChainId(hash("chain"));
+    public static final ChainId OTHER_CHAIN = new ChainId(hash("other chain"));
     static final int VALIDATORS = 4;
     static final int BLOCKS_IN_EPOCH = 5;
-    static final int KEYS = 20;
+    public static final int KEYS = 20;
 
     private StoredSamples() {}
 
-    static Hash hash(String text) {
+    public static Hash hash(String text) {
         return Sha256.hash(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -65,7 +65,7 @@ final class StoredSamples {
         return Signature.of(bytes(random, 64));
     }
 
-    static ValidatorSet set(long seed) {
+    public static ValidatorSet set(long seed) {
         Random random = new Random(seed);
         List<Validator> validators = new ArrayList<>();
         for (int i = 0; i < VALIDATORS; i++) {
@@ -74,7 +74,7 @@ final class StoredSamples {
         return ValidatorSet.of(validators);
     }
 
-    static Vote vote(Random random) {
+    public static Vote vote(Random random) {
         Round round = Round.of(random.nextInt(3), 2 + random.nextInt(1000));
         Subject subject = switch (random.nextInt(3)) {
             case 0 -> Subject.nullify(round);
@@ -84,7 +84,7 @@ final class StoredSamples {
         return new Vote(subject, new ValidatorIndex(random.nextInt(VALIDATORS)), signature(random));
     }
 
-    static Certificate certificate(Random random) {
+    public static Certificate certificate(Random random) {
         BitSet signers = new BitSet();
         signers.set(0, 3);
         return new Certificate(
@@ -93,7 +93,7 @@ final class StoredSamples {
                 List.of(signature(random), signature(random), signature(random)));
     }
 
-    static Transaction transaction(Random random) {
+    public static Transaction transaction(Random random) {
         Transaction.Draft draft = new Transaction.Draft(
                 CHAIN,
                 PublicKey.of(bytes(random, 32)),
@@ -103,7 +103,7 @@ final class StoredSamples {
         return draft.signed(signature(random));
     }
 
-    static Block block(Random random, Height height, BlockId parent, Epoch epoch) {
+    public static Block block(Random random, Height height, BlockId parent, Epoch epoch) {
         List<Transaction> transactions = new ArrayList<>();
         for (int count = random.nextInt(4); count > 0; count--) {
             transactions.add(transaction(random));
@@ -128,7 +128,7 @@ final class StoredSamples {
         return Block.of(header, transactions);
     }
 
-    static Entry entry(Random random) {
+    public static Entry entry(Random random) {
         return switch (random.nextInt(10)) {
             case 0 -> new Entry.Held(certificate(random));
             case 1 ->
@@ -153,7 +153,7 @@ final class StoredSamples {
         return Evidence.of(nullify, finalize).orElseThrow();
     }
 
-    static List<Entry> entries(Random random, int count) {
+    public static List<Entry> entries(Random random, int count) {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             entries.add(entry(random));
@@ -168,23 +168,23 @@ final class StoredSamples {
                 : List.of(new Event("sample", new TreeMap<>(Map.of("height", height.toString()))));
     }
 
-    static StateKey key(int index) {
+    public static StateKey key(int index) {
         return StateKey.of("key " + index);
     }
 
     /** Creates the commits of a chain from genesis on. The same seed gives the same chain. */
-    static final class Chain {
+    public static final class Chain {
         private final Random random;
         private Height height = Height.ZERO;
         private BlockId parent = Subject.NO_BLOCK;
         private Epoch epoch = Epoch.ZERO;
 
-        Chain(long seed) {
+        public Chain(long seed) {
             this.random = new Random(seed);
         }
 
         /** The next commit. It sets all keys of the state to the block's height, or deletes them all. */
-        Commit next() {
+        public Commit next() {
             Block block = block(random, height, parent, epoch);
             boolean last = height.number() % BLOCKS_IN_EPOCH == 0;
             if (last && height.number() > 0) {

@@ -1,8 +1,8 @@
 package io.quorate.node.runtime;
 
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.observe.PeerSummary;
-import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.health.PeerSummary;
+import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.runtime.core.Published;

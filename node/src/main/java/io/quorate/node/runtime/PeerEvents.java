@@ -1,9 +1,9 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.observe.LoadShedding;
-import io.quorate.node.observe.NodeMetrics;
-import io.quorate.node.observe.PeerLog;
-import io.quorate.node.observe.SignatureLoad;
+import io.quorate.node.health.SignatureLoad;
+import io.quorate.node.limits.LoadShedding;
+import io.quorate.node.log.PeerLog;
+import io.quorate.node.metrics.NodeMetrics;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;

@@ -1,7 +1,7 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.observe.LeftBehindText;
+import io.quorate.node.health.LeftBehindText;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;

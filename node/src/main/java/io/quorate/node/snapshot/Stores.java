@@ -4,8 +4,8 @@ import io.quorate.chain.state.TreePages;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
-import io.quorate.storage.RocksBlockStore;
-import io.quorate.storage.RocksLimits;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.rocks.RocksLimits;
 import java.util.Optional;
 
 /** Opens the block store of a chain, with the chain's Merkle tree as the index of its state. */

@@ -3,7 +3,8 @@ package io.quorate.node.rpc;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.builtin.BuiltInRpc;
+import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
@@ -26,6 +27,6 @@ final class MethodsFixture {
                 DevelopmentKeys.ALICE.account().signer(),
                 SignatureSchemes.ed25519(),
                 10);
-        return Methods.of(node, keys, workers, config, Clocks.system());
+        return Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, Clocks.system());
     }
 }

@@ -10,7 +10,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.values.KvOperation;
-import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;

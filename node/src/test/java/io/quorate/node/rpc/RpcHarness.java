@@ -8,9 +8,10 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.node.rpc.builtin.BuiltInRpc;
+import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
-import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.transport.Clocks;
@@ -82,7 +83,8 @@ public final class RpcHarness implements AutoCloseable {
 
     /** A second instance of the server's methods, to look up the errors they declare. */
     private Map<String, RpcMethod> described(RpcConfig config, InstanceKeys keys) {
-        List<RpcMethod> all = new ArrayList<>(Methods.of(node, keys, new Workers(1, 1), config, Clocks.system()));
+        List<RpcMethod> all = new ArrayList<>(Methods.of(
+                node, keys.account(), new BuiltInRpc(node, keys), new Workers(1, 1), config, Clocks.system()));
         all.addAll(RpcFunctions.of(new SubscriptionMethods(
                         new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks()))))
                 .toList());

@@ -8,7 +8,7 @@ import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.storage.Snapshots;
+import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

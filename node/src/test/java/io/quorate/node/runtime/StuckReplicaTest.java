@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.rpc.RpcConfig;
-import io.quorate.node.rpc.methods.InstanceKeys;
+import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.core.Inbox;
 import io.quorate.node.transport.Clocks;

@@ -2,7 +2,7 @@ package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcFunctions;
@@ -22,11 +23,11 @@ public final class Methods {
     /**
      * Creates the methods of a node.
      *
-     * @param keys keys that the node signs transactions with
+     * @param account the key that the node signs transactions with
      * @param workers threads on which waiting calls are completed
      */
     public static List<RpcMethod> of(
-            NodeService node, InstanceKeys keys, Workers workers, RpcConfig config, Clocks clocks) {
+            NodeService node, Signer account, ModuleRpc builtIn, Workers workers, RpcConfig config, Clocks clocks) {
         Duration timeout = config.calls().finality();
         // There is an operator's token exactly if the chain has real keys and other callers need no token.
         Optional<SubmissionPace> pace = config.access().operator().map(token -> new SubmissionPace(clocks.nanos()));
@@ -40,31 +41,23 @@ public final class Methods {
         VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
         SignedCalls calls =
                 new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
-        RevealGate gate = new RevealGate(node);
         Members names = new Members(node.names());
-        return Stream.of(
-                        new RegisterMethods(node, reads, keys, calls),
-                        new VoteMethods(new InstanceCalls(node, keys), calls),
-                        new DecisionMethods(new InstanceCalls(node, keys), calls, keys.account(), reads, gate),
-                        new StateMethods(node, reads),
-                        new ValueMethods(reads, keys.account(), calls),
-                        new TransactionMethods(node, submitter, timeout, gate, reads, lookup),
-                        new ModuleMethods(node, reads, keys.account(), calls),
-                        new ChainMethods(node),
-                        new ArchiveMethods(node),
-                        new ReceiptMethods(
-                                node,
-                                reads,
-                                scanPermit,
-                                Math.max(1, config.calls().workers() - 1)),
-                        new ConsensusMethods(node, names),
-                        new GrantMethods(node, reads),
-                        new RotationMethods(node, keys.account(), calls),
-                        new RecentMethods(node, clocks.wall()),
-                        new QuorumMethods(node, names, clocks.wall()),
-                        new EvidenceMethods(node, names),
-                        new PeerMethods(node, workers),
-                        new StorageMethods(node, workers))
+        Stream<Object> general = Stream.of(
+                new TransactionMethods(node, submitter, timeout, builtIn, reads, lookup),
+                new ModuleMethods(node, reads, account, calls),
+                new ChainMethods(node),
+                new ArchiveMethods(node),
+                new ReceiptMethods(
+                        node, reads, scanPermit, Math.max(1, config.calls().workers() - 1)),
+                new ConsensusMethods(node, names),
+                new GrantMethods(node, reads),
+                new RotationMethods(node, account, calls),
+                new RecentMethods(node, clocks.wall()),
+                new QuorumMethods(node, names, clocks.wall()),
+                new EvidenceMethods(node, names),
+                new PeerMethods(node, workers),
+                new StorageMethods(node, workers));
+        return Stream.concat(builtIn.methods(reads, calls).stream(), general)
                 .flatMap(RpcFunctions::of)
                 .toList();
     }

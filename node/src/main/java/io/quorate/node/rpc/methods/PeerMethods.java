@@ -6,7 +6,7 @@ import io.quorate.api.rpc.NodeAnswers.Added;
 import io.quorate.api.rpc.NodeAnswers.Banned;
 import io.quorate.api.rpc.NodeAnswers.Peer;
 import io.quorate.api.rpc.NodeAnswers.Peers;
-import io.quorate.node.observe.PeerSummary;
+import io.quorate.node.health.PeerSummary;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.rpc.Arguments;

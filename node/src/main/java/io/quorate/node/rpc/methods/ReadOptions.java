@@ -5,7 +5,7 @@ import io.quorate.api.json.Values;
 import io.quorate.protocol.types.Height;
 
 /** The parameters that every read of the state has (consistency.md, Reads). */
-record ReadOptions(
+public record ReadOptions(
         @Doc("wait until the node has this block, such as that of an earlier write or read")
         @Values(min = 0, fallback = "0")
         Height minHeight,
@@ -24,7 +24,7 @@ record ReadOptions(
     static final ReadOptions DEFAULT = new ReadOptions(Height.ZERO, BOUNDED);
 
     /** Any state from this block on, however old. */
-    static ReadOptions from(Height height) {
+    public static ReadOptions from(Height height) {
         return new ReadOptions(height, STALE);
     }
 

@@ -7,7 +7,7 @@ import io.quorate.api.rpc.ConsensusAnswers.CertificateArrival;
 import io.quorate.api.rpc.ConsensusAnswers.Recent;
 import io.quorate.api.rpc.ConsensusAnswers.RoundLine;
 import io.quorate.api.rpc.ConsensusAnswers.VoteArrival;
-import io.quorate.node.observe.RecentViews;
+import io.quorate.node.health.RecentViews;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
 import java.time.Duration;

@@ -29,8 +29,9 @@ import java.util.function.Function;
  * Sends operations that the node signs, each as one transaction, and answers when they are final (ledger.md, JSON-RPC). The
  * operations of one call are admitted by the {@link CircuitBreaker} and submitted together.
  */
-final class SignedCalls {
-    static final String OPEN_CIRCUIT = "circuit breaker open: the last calls did not become final. Retry in 30 s";
+public final class SignedCalls {
+    public static final String OPEN_CIRCUIT =
+            "circuit breaker open: the last calls did not become final. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
@@ -58,25 +59,25 @@ final class SignedCalls {
     }
 
     /** An operation that is checked and can be signed, or the reason why it cannot. */
-    sealed interface Prepared {}
+    public sealed interface Prepared {}
 
     /**
      * An operation with the key that signs it.
      *
      * @param instance the instance whose rate counts the operation; empty if an account signs it
      */
-    record Ready(Optional<String> instance, Signer signer, Operation operation) implements Prepared {}
+    public record Ready(Optional<String> instance, Signer signer, Operation operation) implements Prepared {}
     /** What became of an operation. */
-    sealed interface Outcome {}
+    public sealed interface Outcome {}
     /** The operation succeeded in a final block. */
-    record Executed(Bytes result, Height height, TransactionId id) implements Outcome {}
+    public record Executed(Bytes result, Height height, TransactionId id) implements Outcome {}
     /** The operation was not sent, failed, or is not final in time. */
-    record Failed(RpcError error) implements Prepared, Outcome {}
+    public record Failed(RpcError error) implements Prepared, Outcome {}
     /** The operation was not sent, because the circuit is open. */
-    record CircuitOpen() implements Outcome {}
+    public record CircuitOpen() implements Outcome {}
 
     /** Sends an operation with any key, even while the circuit is open, and answers with a record made of its result. */
-    <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
+    public <T> CompletableFuture<RpcAnswer<T>> send(Signer signer, Operation operation, Function<Executed, T> result) {
         return send(List.of(new Ready(Optional.empty(), signer, operation)), Optional.of(breaker.always()))
                 .thenApply(all -> answer(all.get(0), result));
     }
@@ -95,12 +96,12 @@ final class SignedCalls {
     }
 
     /** Sends an instance's operation, and answers with a record made of its result. */
-    <T> CompletableFuture<RpcAnswer<T>> send(Ready operation, Function<Executed, T> result) {
+    public <T> CompletableFuture<RpcAnswer<T>> send(Ready operation, Function<Executed, T> result) {
         return send(List.of(operation)).thenApply(all -> answer(all.get(0), result));
     }
 
     /** Sends the instances' operations of one call, and waits until each has its outcome. The timeout starts now. */
-    CompletableFuture<List<Outcome>> send(List<? extends Prepared> operations) {
+    public CompletableFuture<List<Outcome>> send(List<? extends Prepared> operations) {
         boolean any = operations.stream().anyMatch(Ready.class::isInstance);
         return send(operations, any ? breaker.admit() : Optional.empty());
     }
@@ -210,7 +211,7 @@ final class SignedCalls {
     }
 
     /** The answer of a call with one operation. */
-    static <T> RpcAnswer<T> answer(Outcome outcome, Function<Executed, T> result) {
+    public static <T> RpcAnswer<T> answer(Outcome outcome, Function<Executed, T> result) {
         if (outcome instanceof Executed done) {
             return new RpcAnswer.Result<>(
                     result.apply(done),

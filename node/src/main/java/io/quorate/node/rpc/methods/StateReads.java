@@ -3,8 +3,8 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.node.health.Progress;
 import io.quorate.node.http.SlotPool;
-import io.quorate.node.observe.Progress;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * A read that has to wait blocks no thread, takes one of its client's slots, and resumes on a worker at its client's
  * cost. Thread-safe.
  */
-final class StateReads {
+public final class StateReads {
     /** In these states a node expects newer blocks soon, so a read waits for them. */
     private static final Set<Progress> ADVANCING = EnumSet.of(Progress.STARTING, Progress.CATCHING_UP, Progress.BEHIND);
 
@@ -60,12 +60,12 @@ final class StateReads {
     }
 
     /** Makes an answer from a snapshot, which is closed afterwards. */
-    interface Query<T> {
+    public interface Query<T> {
         T of(StateSnapshot state, AsOf asOf) throws RpcException;
     }
 
     /** Begins a read on the calling thread, which must be one of the RPC. */
-    <T> CompletableFuture<RpcAnswer<T>> read(ReadOptions options, Caller caller, Query<T> query) {
+    public <T> CompletableFuture<RpcAnswer<T>> read(ReadOptions options, Caller caller, Query<T> query) {
         Read<T> read = new Read<>(options, caller, query);
         read.run(read::attempt);
         return read.answer;

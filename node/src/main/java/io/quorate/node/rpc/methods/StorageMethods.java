@@ -14,7 +14,7 @@ import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.Block;
-import io.quorate.storage.Snapshots;
+import io.quorate.storage.snapshot.Snapshots;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;

@@ -45,7 +45,7 @@ final class TransactionMethods {
     private final TransactionSubmitter submitter;
 
     private final Duration timeout;
-    private final RevealGate gate;
+    private final ModuleRpc modules;
     private final StateReads reads;
     private final TransactionLookup lookup;
 
@@ -53,14 +53,14 @@ final class TransactionMethods {
             NodeService node,
             TransactionSubmitter submitter,
             Duration timeout,
-            RevealGate gate,
+            ModuleRpc modules,
             StateReads reads,
             TransactionLookup lookup) {
         this.node = node;
         this.submitter = submitter;
 
         this.timeout = timeout;
-        this.gate = gate;
+        this.modules = modules;
         this.reads = reads;
         this.lookup = lookup;
     }
@@ -84,7 +84,7 @@ final class TransactionMethods {
         } catch (IllegalArgumentException e) {
             throw Arguments.invalid("transaction", "cannot be read: " + e.getMessage());
         }
-        gate.check(signed);
+        modules.check(signed);
         // The block is read on this thread, whose time the caller is charged for.
         // If it is damaged, the call fails: the transaction is not pending.
         Optional<FinalTransaction> found = BlockStore.ifReadable(

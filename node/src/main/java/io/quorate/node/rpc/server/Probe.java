@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
 import io.quorate.node.http.HttpAnswer;
-import io.quorate.node.observe.SharedReading;
+import io.quorate.node.metrics.SharedReading;
 import io.quorate.node.rpc.RpcJson;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.runtime.NodeService;

@@ -22,9 +22,10 @@ import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.builtin.BuiltInRpc;
+import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
-import io.quorate.node.rpc.methods.InstanceKeys;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
@@ -73,7 +74,7 @@ public final class RpcServer implements AutoCloseable {
     public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)
             throws IOException {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
-        List<RpcMethod> methods = Methods.of(node, keys, workers, config, clocks);
+        List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
         List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
                 .toList();

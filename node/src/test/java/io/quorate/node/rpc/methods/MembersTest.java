@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.Chains;
-import io.quorate.node.observe.ValidatorNames;
+import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.List;
 import java.util.Optional;

@@ -1,0 +1,248 @@
+package io.quorate.cli.audit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ChainAnswers.BlockPage;
+import io.quorate.api.rpc.ChainAnswers.Certificates;
+import io.quorate.api.rpc.ChainAnswers.FirstBlock;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Faults;
+import io.quorate.api.rpc.ConsensusAnswers.Penalty;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.Consistency;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.evidence.Witness;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.VoteKind;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads a running node's chain and certificates for the forensics, over RPC. The node may lie: answers that are
+ * malformed, out of order or endless end the examination with an error that names the node.
+ */
+final class PeerWitness implements Witness {
+    /** Maximum number of certificates in one call. */
+    private static final int PAGE = 128;
+    /** More certificates than a day of rounds can produce. */
+    private static final long MAX_CERTIFICATES = 20_000_000;
+
+    /** Number of penalties in one call: their blocks are read for it. */
+    private static final int PENALTIES = 10;
+
+    private static final int MAX_PENALTIES = 10_000;
+    private static final int ATTEMPTS = 3;
+    private static final long RETRY_DELAY_MILLIS = 500;
+
+    private final RpcClient client;
+    private final Optional<Head> head;
+    /** The node's round at the start. Later certificates are ignored, because the node keeps running. */
+    private final Round end;
+    /** Certificates of the newest round so far. The next page starts with the same round and repeats them. */
+    private final Map<VoteKind, Certificate> newestByKind = new EnumMap<>(VoteKind.class);
+
+    private Round newest = Round.GENESIS;
+    private long certificateCount;
+    /** Counts only the time of this node's calls, so that a slow node cannot have another one blamed. */
+    private Duration remaining;
+
+    /**
+     * Connects to a node, and reads its head.
+     *
+     * @param timeout for all calls to the node together
+     * @throws OperatorException if the node does not answer, or is of another chain
+     */
+    PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
+        this.remaining = timeout;
+        this.client = client.with(Consistency.STALE); // a forked chain has usually halted
+        Optional<ChainId> reported = ask("system.get_state", Json.object().put("limit", 0), State.class)
+                .flatMap(State::summary)
+                .map(Totals::chainId);
+        if (!reported.equals(Optional.of(chain))) {
+            throw OperatorException.failure(
+                    "the node at " + client.shown() + " is of another chain: give the genesis file of its chain");
+        }
+        this.head = ask("chain.head", Json.object(), Head.class);
+        if (oldest().isAfter(head().orElse(Height.ZERO))) {
+            throw invalidAnswer("it has no block that it says it has");
+        }
+        this.end = ask("consensus.state", Json.object(), ConsensusReport.class)
+                .map(state -> new Round(state.epoch(), state.view()))
+                .orElseThrow(() -> invalidAnswer("it has no state of consensus"));
+    }
+
+    @Override
+    public Optional<Height> head() {
+        return head.map(known -> known.header().height());
+    }
+
+    @Override
+    public Height oldest() {
+        return head.map(Head::oldestHeight).orElse(Height.ZERO);
+    }
+
+    @Override
+    public Optional<BlockHeader> header(Height height) {
+        return ask("chain.block", Json.object().put("height", height.number()).put("limit", 0), BlockPage.class)
+                .map(block -> parse(
+                        () -> BlockHeader.fromBytes(block.header().header().toBytes())));
+    }
+
+    @Override
+    public Optional<Start> epoch(Epoch epoch) {
+        return ask("chain.epoch", Json.object().put("epoch", epoch.number()), FirstBlock.class)
+                .map(start -> parse(() -> new Start(
+                        start.height(),
+                        StoredForms.validatorSet(start.validators().toBytes()),
+                        proof(start))));
+    }
+
+    private static Optional<Proof> proof(FirstBlock start) {
+        return start.header().isPresent() && start.finalization().isPresent()
+                ? Optional.of(new Proof(
+                        BlockHeader.fromBytes(start.header().orElseThrow().toBytes()),
+                        StoredForms.certificate(
+                                start.finalization().orElseThrow().toBytes())))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Certificate> certificates(Round from, int limit) {
+        ObjectNode wanted = Json.object()
+                .put("epoch", from.epoch().number())
+                .put("view", from.view().number())
+                .put("limit", Math.min(limit, PAGE));
+        Certificates answer =
+                ask("consensus.certificates", wanted, Certificates.class).orElse(new Certificates(List.of()));
+        List<Certificate> certificates = new ArrayList<>();
+        for (StoredCertificate one : answer.certificates()) {
+            Certificate certificate =
+                    parse(() -> StoredForms.certificate(one.certificate().toBytes()));
+            if (certificate.round().isAfter(end)) {
+                break;
+            }
+            checkOrder(certificate, from);
+            certificates.add(certificate);
+        }
+        return certificates;
+    }
+
+    @Override
+    public List<Evidence> recorded() {
+        List<Evidence> recorded = new ArrayList<>();
+        for (int offset = 0; offset < MAX_PENALTIES; offset += PENALTIES) {
+            ObjectNode page =
+                    Json.object().put("offset", offset).put("limit", PENALTIES).put("proofs", true);
+            List<Penalty> penalties = ask("consensus.evidence", page, Faults.class)
+                    .map(Faults::penalties)
+                    .orElse(List.of());
+            for (Penalty penalty : penalties) {
+                if (penalty.bytes().isPresent()) {
+                    recorded.add(parse(() ->
+                            StoredForms.evidence(penalty.bytes().orElseThrow().toBytes())));
+                }
+            }
+            if (penalties.size() < PENALTIES) {
+                break;
+            }
+        }
+        return recorded;
+    }
+
+    /**
+     * Checks that the certificates are in order, with at most one for each round and kind, so that paging makes
+     * progress.
+     */
+    private void checkOrder(Certificate certificate, Round from) {
+        if (certificate.round().isAfter(newest)) {
+            newest = certificate.round();
+            newestByKind.clear();
+        }
+        Certificate known = newestByKind.putIfAbsent(certificate.kind(), certificate);
+        boolean isInOrder = certificate.round().equals(newest) && !from.isAfter(newest);
+        if (!isInOrder || (known != null && !known.equals(certificate)) || ++certificateCount > MAX_CERTIFICATES) {
+            throw invalidAnswer("its certificates have no order or no end");
+        }
+    }
+
+    /**
+     * Makes a call; empty if the node has nothing of what was asked for. Retries if the node is busy or unreachable for
+     * a moment.
+     */
+    private <T extends Record> Optional<T> ask(String method, ObjectNode parameters, Class<T> type) {
+        try {
+            for (int left = ATTEMPTS; ; left--) {
+                try {
+                    return Optional.of(call(method, parameters, type));
+                } catch (RpcErrorException e) {
+                    if (e.code() == ErrorCode.NOT_FOUND.number()) {
+                        return Optional.empty();
+                    }
+                    if (left == 1) {
+                        throw OperatorException.failure(
+                                method + " of the node at " + client.shown() + ": " + e.getMessage(), e);
+                    }
+                } catch (IOException e) {
+                    if (left == 1) {
+                        throw client.unreachable(e);
+                    }
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
+                remaining = remaining.minusMillis(RETRY_DELAY_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw OperatorException.failure("interrupted", e);
+        }
+    }
+
+    private <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        if (remaining.compareTo(Duration.ZERO) <= 0) {
+            throw OperatorException.failure("timeout while reading the node at " + client.shown()
+                    + ": raise --timeout, or leave that node out");
+        }
+        long start = System.nanoTime();
+        try {
+            return client.within(remaining).tryCall(method, parameters, type);
+        } finally {
+            remaining = remaining.minusNanos(System.nanoTime() - start);
+        }
+    }
+
+    private interface Reading<T> {
+        T read();
+    }
+
+    private <T> T parse(Reading<T> reading) {
+        try {
+            return reading.read();
+        } catch (IllegalArgumentException e) {
+            throw invalidAnswer(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private OperatorException invalidAnswer(String why) {
+        return OperatorException.failure(
+                "the node at " + client.shown() + " answers what no honest node would: " + why + "; leave it out");
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.cli.terminal.SystemText;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.io.Console;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * Options for the value of a secret vote. A file, standard input or the prompt hide the value from other users of the
+ * machine.
+ */
+final class BallotValue {
+    @Option(
+            names = "--value",
+            paramLabel = "VALUE",
+            description =
+                    "What the instance votes for. Others on this machine may read it while the command runs, and the"
+                            + " shell remembers it: --value-file and the prompt do not show it.")
+    private Optional<String> value = Optional.empty();
+
+    @Option(
+            names = "--value-file",
+            paramLabel = "FILE",
+            description =
+                    "The same from the first line of a file; - for standard input. With neither, it is asked for.")
+    private Optional<String> file = Optional.empty();
+
+    /**
+     * Reads the value.
+     *
+     * @throws OperatorException if the value is given twice or not at all, or its file cannot be read
+     */
+    String read(Terminal terminal) {
+        if (value.isPresent() && file.isPresent()) {
+            throw OperatorException.usage("--value and --value-file contradict each other: give one of them");
+        }
+        return value.or(() -> file.map(name -> FileErrors.firstLine(
+                        "cannot read the value from " + name,
+                        () -> terminal.read(name, 2 * QuorumOperation.MAX_VOTE_BYTES))))
+                .orElseGet(() -> ask(terminal));
+    }
+
+    private static String ask(Terminal terminal) {
+        Optional<Console> console = Optional.ofNullable(System.console());
+        if (!terminal.interactive() || console.isEmpty()) {
+            throw OperatorException.usage(
+                    "what does the instance vote for? Give --value-file FILE, or - to read it from"
+                            + " standard input, or --value VALUE");
+        }
+        String typed = Optional.ofNullable(console.get().readPassword("Value, which is not shown: "))
+                .map(String::new)
+                .orElseThrow(() -> OperatorException.usage("no value was given"));
+        SystemText.check("what was typed", typed);
+        return typed;
+    }
+}

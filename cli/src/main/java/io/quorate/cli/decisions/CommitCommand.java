@@ -1,0 +1,121 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SecretBallot;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.client.QuorateClient;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.ChainId;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code quorate commit}: ledger.md, Secret ballots. */
+@Command(
+        name = "commit",
+        header = "Commit an instance's vote in a secret ballot.",
+        description =
+                "%nMakes a nonce, keeps it with the vote in a file of yours, and sends only the commitment: what you"
+                        + " vote for leaves this machine with quorate reveal, after the commit deadline. Keep the file: without"
+                        + " the nonce the vote can't be revealed, and does not count.%n",
+        sortOptions = false,
+        footer = {"", "Example:", "  quorate commit --instance sensor-1 --decision budget --value-file vote.txt"})
+public final class CommitCommand extends ClientCommand<Changed> {
+    @Mixin
+    private final BallotOptions ballot = new BallotOptions();
+
+    @Mixin
+    private final BallotValue valueOption = new BallotValue();
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    public CommitCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        String decision = ballot.decision();
+        String instance = ballot.instance();
+        String value = valueOption.read(terminal);
+        var unused = OperatorException.check(
+                "", () -> new QuorumOperation.CastVote(instance, decision, value, Optional.empty()));
+        Optional<AccountClient> account = signing.account(client, terminal);
+        ChainId chain =
+                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+        SecretBallot rules = account.isPresent() ? account.get().ballot(decision) : SecretBallot.ask(client, decision);
+        BallotFile file = storeOrFind(rules, chain, ballot.directory(terminal), value);
+        // ledger.md, Secret ballots: sends only the commitment, never the value or the nonce
+        if (account.isPresent()) {
+            AccountClient.Done done =
+                    account.get().perform(new QuorumOperation.CommitBallot(instance, decision, file.commitment()));
+            return account.get().answer(decision, done);
+        }
+        return client.call(
+                "system.quorum.commit",
+                Json.object()
+                        .put("instanceId", instance)
+                        .put("decision", decision)
+                        .put("commitment", file.commitment().toHex()),
+                Changed.class);
+    }
+
+    /** Nothing here proves that the kept ballot is not on the chain, and its salt exists nowhere else. */
+    private String setAside(Path directory, ChainId chain) {
+        return "rename " + BallotFile.file(directory, chain, ballot.decision(), ballot.instance())
+                + ", and keep it: a commitment cannot be revealed without its file";
+    }
+
+    /** Stores the ballot before anything is sent, or returns the ballot of an earlier attempt. */
+    private BallotFile storeOrFind(SecretBallot rules, ChainId chain, Path directory, String value) {
+        Optional<BallotFile> earlier = BallotFile.find(directory, chain, ballot.decision(), ballot.instance());
+        if (earlier.isPresent()) {
+            if (!earlier.get().value().equals(value)) {
+                throw OperatorException.failure(
+                        "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision())
+                                + " with another value is kept already: a commitment is never changed. If it was never taken,"
+                                + " " + setAside(directory, chain));
+            }
+        }
+        if (earlier.isPresent()) {
+            // The reveal uses the deadline in the file, so that must agree with the chain.
+            if (!earlier.get().commitDeadline().equals(rules.commitDeadline())) {
+                throw OperatorException.failure("the commits of " + Quoted.of(ballot.decision()) + " end at "
+                        + SecretBallot.shown(rules.commitDeadline()) + " by this node, and at "
+                        + SecretBallot.shown(earlier.get().commitDeadline())
+                        + " by the kept ballot, and nothing was sent: one of the nodes that you asked is wrong, or"
+                        + " this chain was begun anew: then " + setAside(directory, chain));
+            }
+            return earlier.get();
+        }
+        if (!rules.status().equals("COMMITTING")) {
+            throw OperatorException.failure((rules.status().equals("REVEALING") ? "TOO_LATE: " : "DECISION_CLOSED: ")
+                    + Quoted.of(ballot.decision()) + " takes no commitments any more: its status is " + rules.status());
+        }
+        BallotFile made = BallotFile.of(chain, ballot.decision(), ballot.instance(), value, rules.commitDeadline());
+        made.store(directory);
+        return made;
+    }
+
+    @Override
+    protected void show(Changed answer, Terminal terminal) {
+        RulesJson rules = answer.decision().opened().rules();
+        terminal.show("committed in block " + answer.height() + ": commitment "
+                + RpcClient.required(answer.decision().page().commitCount()) + " on " + Quoted.of(ballot.decision()));
+        terminal.show("reveal it after "
+                + Instant.ofEpochMilli(
+                        RpcClient.required(rules.commitDeadlineMillis()).millis())
+                + ": quorate reveal --instance " + ballot.instance() + " --decision " + ballot.decision());
+    }
+}

@@ -1,0 +1,54 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate decision}. */
+@Command(
+        name = "decision",
+        header = "Show a decision: its rules, its votes, its tally and its result.",
+        footer = {"", "Example:", "  quorate decision upgrade-7"})
+public final class DecisionCommand extends ClientCommand<State> {
+    @Parameters(paramLabel = "TOPIC", description = "The decision.")
+    private String topic = "";
+
+    @Option(
+            names = "--offset",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Leave out the first N votes, commitments and electors: an answer lists 100 at most.")
+    private int offset;
+
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
+    public DecisionCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected State ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        if (offset < 0) {
+            throw OperatorException.usage("--offset " + offset + ": it is 0 or more");
+        }
+        State answer = consistency
+                .forRead(client)
+                .call("system.get_state", Json.object().put("decision", topic).put("offset", offset), State.class);
+        ConsistencyOptions.warnIfStale(answer.asOf(), terminal);
+        return answer;
+    }
+
+    @Override
+    protected void show(State answer, Terminal terminal) {
+        DecisionText.print(RpcClient.required(answer.decision()), terminal);
+    }
+}

@@ -1,0 +1,167 @@
+package io.quorate.cli.decisions;
+
+import static io.quorate.cli.terminal.CliJson.text;
+
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.DecisionJson.RulesJson;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.protocol.types.BlockTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Prints a decision as text: rules, votes, tally and result. */
+final class DecisionText {
+    private DecisionText() {}
+
+    static void print(DecisionJson decision, Terminal terminal) {
+        RulesJson rules = decision.opened().rules();
+        line(terminal, "decision", Quoted.of(decision.opened().topic()));
+        line(terminal, "status", status(decision));
+        line(terminal, "electorate", electorate(decision, rules));
+        line(terminal, "quorum", quorum(rules));
+        line(terminal, "ballot", ballot(rules));
+        line(
+                terminal,
+                "opened",
+                "in block " + decision.opened().openedHeight() + " by "
+                        + decision.opened().opener());
+        if (decision.tally().isPresent()) {
+            line(terminal, "tally", tally(decision));
+        }
+        if (decision.ended().pruned()) {
+            line(terminal, "votes", decision.opened().voteCount() + ", dropped since (pruned)");
+        }
+        decision.page()
+                .commits()
+                .orElse(List.of())
+                .forEach(commit -> line(
+                        terminal,
+                        "commit",
+                        String.format(
+                                Locale.ROOT,
+                                "%-20s %-20s block %s, transaction %s",
+                                commit.instanceId(),
+                                commit.revealed() ? "revealed" : "sealed",
+                                commit.height(),
+                                commit.txId())));
+        decision.page()
+                .votes()
+                .orElse(List.of())
+                .forEach(vote -> line(
+                        terminal,
+                        "vote",
+                        String.format(
+                                Locale.ROOT,
+                                "%-20s %-20s %sblock %s, transaction %s",
+                                vote.instanceId(),
+                                Quoted.of(vote.value()),
+                                vote.weight() == 1 ? "" : "weight " + vote.weight() + ", ",
+                                vote.height(),
+                                vote.txId())));
+        if (decision.page().nextOffset().isPresent()) {
+            line(terminal, "more", more(decision));
+        }
+    }
+
+    /** Which entries the answer left out, and the option that shows them. */
+    private static String more(DecisionJson decision) {
+        long next = decision.page().nextOffset().orElseThrow();
+        List<String> hidden = new ArrayList<>();
+        addHidden(hidden, decision.opened().voteCount() - next, "votes");
+        addHidden(hidden, decision.page().commitCount().orElse(0) - next, "commits");
+        if (decision.page().electors().isPresent()) {
+            addHidden(hidden, decision.opened().totalInstances() - next, "electors");
+        }
+        return String.join(", ", hidden) + " not shown: see them with --offset " + next;
+    }
+
+    private static void addHidden(List<String> hidden, long count, String what) {
+        if (count > 0) {
+            hidden.add(count + " " + what);
+        }
+    }
+
+    private static void line(Terminal terminal, String name, String text) {
+        terminal.show(String.format(Locale.ROOT, "%-10s %s", name, text));
+    }
+
+    private static String status(DecisionJson decision) {
+        String status = decision.opened().status().name();
+        if (decision.ended().result().isPresent()) {
+            status += ": " + Quoted.of(decision.ended().result().orElseThrow());
+        }
+        return decision.ended().closedHeight().isPresent()
+                ? status + " (block " + decision.ended().closedHeight().orElseThrow() + ")"
+                : status;
+    }
+
+    private static String electorate(DecisionJson decision, RulesJson rules) {
+        int total = rules.totalInstances();
+        if (rules.electorate().equals("open")) {
+            return "the first " + total + " instances";
+        }
+        if (rules.groups().isPresent()) {
+            return total + " listed in " + rules.groups().orElseThrow() + " groups" + groups(decision);
+        }
+        List<String> names = new ArrayList<>();
+        decision.page()
+                .electors()
+                .orElse(List.of())
+                .forEach(elector ->
+                        names.add(elector.instanceId() + (elector.weight() == 1 ? "" : " (" + elector.weight() + ")")));
+        return total + " listed" + (names.isEmpty() ? "" : ": " + String.join(", ", names));
+    }
+
+    private static String groups(DecisionJson decision) {
+        SortedMap<Integer, String> groups = new TreeMap<>();
+        decision.page()
+                .electors()
+                .orElse(List.of())
+                .forEach(elector -> groups.merge(
+                        elector.group().orElse(0), elector.instanceId(), (before, name) -> before + ", " + name));
+        return groups.isEmpty() ? "" : ": (" + String.join("), (", groups.values()) + ")";
+    }
+
+    private static String quorum(RulesJson rules) {
+        long required = rules.required();
+        if (rules.groups().isPresent()) {
+            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each by "
+                    + rules.perGroup().orElse(0) + " or more votes for the same value";
+        }
+        String kind = rules.quorum().equals("supermajority")
+                ? "supermajority: weight " + required + " of " + rules.totalWeight() + " behind one value"
+                : "majority: " + required + " of " + rules.totalInstances() + " instances must vote";
+        return kind + "; weights: " + rules.weighting();
+    }
+
+    private static String ballot(RulesJson rules) {
+        if (rules.ballot().equals("secret")) {
+            return "secret; commits until " + time(rules.commitDeadlineMillis()) + ", reveals until "
+                    + time(rules.revealDeadlineMillis());
+        }
+        return rules.deadlineMillis().isPresent()
+                ? "not secret; deadline " + time(rules.deadlineMillis())
+                : "not secret";
+    }
+
+    private static String time(Optional<BlockTime> deadline) {
+        return Instant.ofEpochMilli(RpcClient.required(deadline).millis()).toString();
+    }
+
+    private static String tally(DecisionJson decision) {
+        List<String> tally = new ArrayList<>();
+        decision.tally().orElse(List.of()).forEach(each -> tally.add(Quoted.of(each.value()) + " " + each.weight()));
+        int more = decision.tallyCount().orElse(0) - tally.size();
+        if (more > 0) {
+            tally.add("and " + more + " more values");
+        }
+        return tally.isEmpty() ? "no votes yet" : String.join(", ", tally);
+    }
+}

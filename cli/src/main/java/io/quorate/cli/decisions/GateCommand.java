@@ -1,0 +1,166 @@
+package io.quorate.cli.decisions;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.receipt.ReceiptJson;
+import io.quorate.api.text.Durations;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Receipt;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate gate}: waits for a decision, and tells its outcome by the exit status. */
+@Command(
+        name = "gate",
+        header = "Wait for a decision in a script: the exit status tells its outcome.",
+        description = {
+            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed without a result."
+                    + " 3: no outcome is known at the time-out. 4: the command failed, and its message says why.",
+            "A decision that nobody has opened yet is waited for. While no node answers, the command goes on trying.%n"
+        },
+        sortOptions = false,
+        footer = {
+            "",
+            "Example:",
+            "  quorate gate release-7 --expect approve --timeout 2h --receipt receipt.json --chain genesis.json"
+        })
+public final class GateCommand implements Callable<Integer> {
+    private static final int REJECTED = 1;
+    private static final int TIMED_OUT = 3;
+    private static final int FAILED = 4;
+    private static final Duration LAST_QUESTION = Duration.ofSeconds(1);
+
+    private final Terminal terminal;
+
+    @Parameters(paramLabel = "TOPIC", description = "The decision.")
+    private String topic = "";
+
+    @Option(
+            names = "--expect",
+            required = true,
+            paramLabel = "VALUE",
+            description = "The value that opens the gate, such as approve.")
+    private String expected = "";
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "How long to wait, such as 30m or 2h. 0s asks once. Default: until the decision is closed.")
+    private Optional<String> timeout = Optional.empty();
+
+    @Option(
+            names = "--receipt",
+            paramLabel = "FILE",
+            description = "Write the receipt of the closed decision to this file, for quorate verify.")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--chain",
+            paramLabel = "GENESIS|NAME",
+            description = "Accept only an outcome that is proven against this genesis. Else the node's word is taken.")
+    private Optional<String> chain = Optional.empty();
+
+    @Mixin
+    private final TrustedOption trusted = new TrustedOption();
+
+    @Mixin
+    private final ClientOptions node = new ClientOptions();
+
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
+    public GateCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try {
+            return await();
+        } catch (OperatorException e) {
+            // A pipeline must not take a full disk for a rejection.
+            throw e.exitStatus() == REJECTED ? e.withExitStatus(FAILED) : e;
+        }
+    }
+
+    private int await() throws InterruptedException {
+        Optional<Duration> limit = timeout.map(
+                text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
+        Optional<ReceiptTrust> verifier = trusted.receipts(chain);
+        DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent() || chain.isPresent(), verifier);
+        DecisionWait wait = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress);
+        DecisionWait.Outcome outcome = wait.until(limit);
+
+        outcome.receipt().ifPresent(this::write);
+        boolean approved = outcome.decided(expected);
+        String verdict = verdict(outcome, approved);
+        ObjectNode answer = Json.object()
+                .put("approved", approved)
+                .put("timedOut", !outcome.closed())
+                .put("proven", outcome.closed() && verifier.isPresent())
+                .put("pinned", outcome.closed() && trusted.pin().isPresent())
+                .put("verdict", verdict);
+        outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
+        if (!node.printed(answer, terminal)) {
+            terminal.show(verdict);
+            outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
+        }
+        if (!outcome.closed()) {
+            return TIMED_OUT;
+        }
+        return approved ? 0 : REJECTED;
+    }
+
+    /** No node can keep the command beyond its timeout, apart from the time for the last question. */
+    private RpcClient client(Optional<Duration> limit) {
+        RpcClient client = consistency.forPolling(node.client());
+        return limit.filter(time -> !time.isZero())
+                .map(time -> client.within(time.plus(LAST_QUESTION)))
+                .orElse(client);
+    }
+
+    /** Messages go to standard error, because scripts read standard output. */
+    private void progress(String message) {
+        terminal.err().println("quorate: " + message.replaceAll("\\p{C}", "?"));
+    }
+
+    private void write(Receipt receipt) {
+        file.ifPresent(path -> {
+            FileErrors.explain("cannot write " + path, () -> Files.write(path, ReceiptJson.write(receipt)));
+            progress("wrote " + path + " as of block " + receipt.proven().height());
+        });
+    }
+
+    private String verdict(DecisionWait.Outcome outcome, boolean approved) {
+        String name = Quoted.of(topic);
+        if (!outcome.closed()) {
+            return "TIMED OUT: no outcome of " + name + " is known after "
+                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a time-out"))
+                    + ": " + outcome.reason();
+        }
+        String proven = chain.isPresent() ? " (proven " + TrustedOption.from(trusted.pin()) + ")" : "";
+        if (approved) {
+            return "PASSED: " + name + " is decided: " + Quoted.of(expected) + proven;
+        }
+        return "NOT PASSED: " + name
+                + outcome.result()
+                        .map(value -> " is decided: " + Quoted.of(value) + ", not " + Quoted.of(expected))
+                        .orElseGet(() -> " closed without a result: " + outcome.status())
+                + proven;
+    }
+}

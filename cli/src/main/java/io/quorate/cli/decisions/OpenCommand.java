@@ -1,0 +1,209 @@
+package io.quorate.cli.decisions;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.text.Durations;
+import io.quorate.chain.module.Operation;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.OperationJson;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.BlockTime;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate open}: ledger.md, Decisions. */
+@Command(
+        name = "open",
+        header = "Open a decision with rules of its own.",
+        description =
+                "%nWithout this the first vote opens one: the first three instances to vote, by majority. Times are"
+                        + " block times: an instant like 2030-01-01T12:00:00Z, or how long from now, like 10m.%n",
+        sortOptions = false,
+        footer = {
+            "",
+            "Examples:",
+            "  quorate open budget --instances ann,ben,cleo --quorum supermajority --until 1h",
+            "  quorate open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
+            "  quorate open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
+        })
+public final class OpenCommand extends ClientCommand<Changed> {
+    private static final String EQUAL = "equal";
+
+    @Parameters(paramLabel = "TOPIC", description = "What is decided.")
+    private String decision = "";
+
+    @Option(
+            names = "--total-instances",
+            paramLabel = "N",
+            description = "The first N instances to vote may. Default: 3.")
+    private Optional<Integer> total = Optional.empty();
+
+    @Option(
+            names = "--instances",
+            split = ",",
+            paramLabel = "ID",
+            description = "These instances may vote, and no others.")
+    private List<String> instances = List.of();
+
+    @Option(
+            names = "--group",
+            paramLabel = "ID,ID...",
+            description =
+                    "Instances of one organisation; give it once for each. One value needs votes from enough groups.")
+    private List<String> groups = List.of();
+
+    @Option(
+            names = "--min-groups",
+            paramLabel = "K",
+            description = "How many groups the value needs. Default: all of them.")
+    private Optional<Integer> minGroups = Optional.empty();
+
+    @Option(
+            names = "--per-group",
+            paramLabel = "N",
+            description = "How many votes for the value make a group count. Default: 1.")
+    private Optional<Integer> perGroup = Optional.empty();
+
+    @Option(names = "--quorum", paramLabel = "majority|supermajority", description = "What makes a result.")
+    private Optional<String> quorum = Optional.empty();
+
+    @Option(
+            names = "--weighting",
+            paramLabel = "equal|stake|effective",
+            description = "What a vote weighs; all but equal need --instances.")
+    private Optional<String> weighting = Optional.empty();
+
+    @Option(names = "--until", paramLabel = "WHEN", description = "When voting ends. Default: never.")
+    private Optional<String> until = Optional.empty();
+
+    @Option(names = "--secret", description = "A secret ballot: votes are committed first and revealed later.")
+    private boolean secret;
+
+    @Option(names = "--commits-until", paramLabel = "WHEN", description = "When commits end and reveals begin.")
+    private Optional<String> commitsUntil = Optional.empty();
+
+    @Option(names = "--reveals-until", paramLabel = "WHEN", description = "When reveals end.")
+    private Optional<String> revealsUntil = Optional.empty();
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    public OpenCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        // Option errors are reported before any node is called.
+        check();
+        var unused = rules(BlockTime.EPOCH);
+        Optional<AccountClient> account = signing.account(client, terminal);
+        ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
+        if (account.isPresent()) {
+            Operation operation = OperationJson.read(rules.put("operation", "openDecision"));
+            AccountClient.Done done = account.get().perform(operation);
+            return account.get().answer(decision, done);
+        }
+        return client.call("system.quorum.open", rules, Changed.class);
+    }
+
+    private void check() {
+        if (!groups.isEmpty() && (total.isPresent() || !instances.isEmpty() || quorum.isPresent() || secret)) {
+            throw OperatorException.usage("--group says who votes and what makes a result, in an open ballot: leave out"
+                    + " --instances, --total-instances, --quorum and --secret");
+        }
+        if (secret != (commitsUntil.isPresent() && revealsUntil.isPresent())
+                || (!secret && (commitsUntil.isPresent() || revealsUntil.isPresent()))) {
+            throw OperatorException.usage("--secret, --commits-until and --reveals-until go together");
+        }
+        if (secret && until.isPresent()) {
+            throw OperatorException.usage("--until is of an open ballot: --reveals-until says when a secret one ends");
+        }
+        if (total.isPresent() && !instances.isEmpty()) {
+            throw OperatorException.usage("--total-instances is the number of --instances: give one of them");
+        }
+        if (groups.isEmpty() && (minGroups.isPresent() || perGroup.isPresent())) {
+            throw OperatorException.usage("--min-groups and --per-group go with --group");
+        }
+        oneOf("--quorum", quorum, "majority", "supermajority");
+        oneOf("--weighting", weighting, EQUAL, "stake", "effective");
+        if (instances.isEmpty() && !weighting.orElse(EQUAL).equals(EQUAL)) {
+            throw OperatorException.usage("--weighting " + weighting.orElseThrow() + " needs --instances");
+        }
+    }
+
+    private static void oneOf(String option, Optional<String> given, String... words) {
+        given.filter(word -> !List.of(words).contains(word)).ifPresent(word -> {
+            throw OperatorException.usage(option + " " + word + ": give " + String.join(" or ", words));
+        });
+    }
+
+    private ObjectNode rules(BlockTime now) {
+        ObjectNode rules = Json.object().put("decision", decision);
+        total.ifPresent(number -> rules.put("totalInstances", number));
+        if (!instances.isEmpty()) {
+            ArrayNode list = rules.putArray("instances");
+            instances.forEach(list::add);
+        }
+        if (!groups.isEmpty()) {
+            ArrayNode all = rules.put("quorum", "groups").putArray("groups");
+            for (String group : groups) {
+                ArrayNode list = all.addArray();
+                Stream.of(group.split(",", -1)).forEach(list::add);
+            }
+            minGroups.ifPresent(number -> rules.put("minGroups", number));
+            perGroup.ifPresent(number -> rules.put("perGroup", number));
+        }
+        quorum.ifPresent(word -> rules.put("quorum", word));
+        weighting.ifPresent(word -> rules.put("weighting", word));
+        until.ifPresent(when -> rules.put("deadlineMillis", time("--until", when, now)));
+        if (secret) {
+            rules.put("ballot", "secret")
+                    .put("commitDeadlineMillis", time("--commits-until", commitsUntil.orElseThrow(), now))
+                    .put("revealDeadlineMillis", time("--reveals-until", revealsUntil.orElseThrow(), now));
+        }
+        return rules;
+    }
+
+    /**
+     * Relative times count from the later of the local clock and the newest block, because an idle chain's block time
+     * does not advance.
+     */
+    private static long time(String option, String when, BlockTime chain) {
+        try {
+            return Math.max(System.currentTimeMillis(), chain.millis())
+                    + Durations.parse(when).toMillis();
+        } catch (IllegalArgumentException e) {
+            return instant(option, when);
+        }
+    }
+
+    private static long instant(String option, String when) {
+        try {
+            return Instant.parse(when).toEpochMilli();
+        } catch (DateTimeParseException e) {
+            throw OperatorException.usage(option + " " + when
+                    + ": write an instant like 2030-01-01T12:00:00Z, or how long from now, like 10m");
+        }
+    }
+
+    @Override
+    protected void show(Changed answer, Terminal terminal) {
+        terminal.show("opened in block " + answer.height());
+        DecisionText.print(answer.decision(), terminal);
+    }
+}

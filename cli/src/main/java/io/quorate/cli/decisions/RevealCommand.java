@@ -1,0 +1,124 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SecretBallot;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.client.QuorateClient;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate reveal}: ledger.md, Secret ballots. */
+@Command(
+        name = "reveal",
+        header = "Reveal what an instance committed itself to.",
+        description =
+                "%nReads the vote and its nonce from the file that quorate commit made. Sends nothing before the commit"
+                        + " deadline, by the chain's time and by this machine's clock.%n",
+        sortOptions = false,
+        footer = {"", "Example:", "  quorate reveal --instance sensor-1 --decision budget"})
+public final class RevealCommand extends ClientCommand<Changed> {
+    @Mixin
+    private final BallotOptions ballot = new BallotOptions();
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    @Option(
+            names = "--old-chain",
+            paramLabel = "FILE",
+            description = "The old genesis file, if the chain was restarted after the commitment.")
+    private Optional<String> oldChain = Optional.empty();
+
+    public RevealCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
+        Optional<AccountClient> account = signing.account(client, terminal);
+        ChainId chain =
+                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+        Path directory = ballot.directory(terminal);
+        ChainId committedOn = oldChain.map(file -> Chains.load(file).chain()).orElse(chain);
+        BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
+                .orElseThrow(
+                        () -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance() + " on \""
+                                + ballot.decision() + "\" is kept in " + directory
+                                + ": it is where quorate commit ran (--ballots; after a restart of the chain, give --old-chain);"
+                                + " without its nonce a vote can't be revealed"));
+        requireCommitsEnded(
+                ballotFile,
+                account.isPresent()
+                        ? account.get().ballot(ballot.decision())
+                        : SecretBallot.ask(client, ballot.decision()));
+        if (account.isPresent()) {
+            AccountClient.Done done = account.get()
+                    .perform(new QuorumOperation.RevealBallot(
+                            ballotFile.instance(), ballotFile.decision(), ballotFile.value(), ballotFile.nonce()));
+            return account.get().answer(ballot.decision(), done);
+        }
+        return client.call(
+                "system.quorum.reveal",
+                Json.object()
+                        .put("instanceId", ballotFile.instance())
+                        .put("decision", ballotFile.decision())
+                        .put("value", ballotFile.value())
+                        .put(
+                                "nonce",
+                                HexFormat.of().formatHex(ballotFile.nonce().toBytes())),
+                Changed.class);
+    }
+
+    /**
+     * A vote that is sent too early may become public while others can still commit. No node is trusted with it before
+     * the deadline.
+     */
+    private static void requireCommitsEnded(BallotFile ballotFile, SecretBallot state) {
+        if (state.commitDeadline().isAfter(state.chainTime())) {
+            throw tooEarly(state.commitDeadline(), state.chainTime().millis());
+        }
+        // Uses the deadline from the file, so that a node cannot obtain the vote early by reporting another one.
+        long clock = System.currentTimeMillis();
+        if (ballotFile.commitDeadline().millis() > clock) {
+            throw tooEarly(ballotFile.commitDeadline(), clock);
+        }
+    }
+
+    private static OperatorException tooEarly(BlockTime deadline, long now) {
+        return OperatorException.failure(
+                "TOO_EARLY: commits are taken for another " + SecretBallot.timeLeft(deadline, now) + ", until "
+                        + SecretBallot.shown(deadline) + "; nothing was sent");
+    }
+
+    @Override
+    protected void show(Changed answer, Terminal terminal) {
+        DecisionJson decision = answer.decision();
+        terminal.show("revealed in block " + answer.height() + ": vote "
+                + decision.opened().voteCount() + " of "
+                + RpcClient.required(decision.page().commitCount()) + " commitments on " + Quoted.of(ballot.decision())
+                + "; "
+                + (decision.ended().result().isPresent()
+                        ? "decided: " + Quoted.of(decision.ended().result().orElseThrow())
+                        : decision.opened().status() == Decision.Status.REVEALING
+                                ? "not decided yet"
+                                : "closed: " + decision.opened().status()));
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.cli.decisions;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Voted;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
+import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.node.config.OperatorException;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate vote}. */
+@Command(
+        name = "vote",
+        header = "Cast an instance's vote on a decision.",
+        description = "%nThe first vote opens the decision. The node signs with the key it made for the instance;"
+                + " with --key you do.%n",
+        sortOptions = false,
+        footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
+public final class VoteCommand extends ClientCommand<Voted> {
+    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "Who votes; registered.")
+    private String instance = "";
+
+    @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "What is decided.")
+    private String decision = "";
+
+    @Option(names = "--value", required = true, paramLabel = "VALUE", description = "What the instance votes for.")
+    private String value = "";
+
+    @Option(
+            names = "--total-instances",
+            paramLabel = "N",
+            description = "How many may vote; the first vote fixes it, with 3 if not given.")
+    private Optional<Integer> total = Optional.empty();
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    public VoteCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected Voted ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        Optional<AccountClient> account = signing.account(client, terminal);
+        if (account.isPresent()) {
+            return voted(account.get()
+                    .perform(OperatorException.check(
+                            "", () -> new QuorumOperation.CastVote(instance, decision, value, total))));
+        }
+        ObjectNode parameters = Json.object()
+                .put("instanceId", instance)
+                .put("decision", decision)
+                .put("value", value);
+        total.ifPresent(number -> parameters.put("totalInstances", number));
+        Voted result = client.call("system.quorum.vote", parameters, Voted.class);
+        if (!result.voted()) {
+            throw OperatorException.failure(
+                    "the vote was not cast: " + result.reason().orElse("no reason given"));
+        }
+        return result;
+    }
+
+    /** The result in the format of {@code system.quorum.vote}. */
+    private static Voted voted(AccountClient.Done done) {
+        QuorumResult.Voted result = done.result(QuorumResult.Voted.class);
+        return new Voted(
+                true,
+                result.quorumReached(),
+                result.finalDecision(),
+                result.closedWithoutResult().map(Enum::name),
+                result.voteCount(),
+                Optional.of(result.quorum()),
+                Optional.of(done.height()),
+                Optional.of(done.id()),
+                Optional.empty());
+    }
+
+    @Override
+    protected void show(Voted answer, Terminal terminal) {
+        terminal.show("voted in block " + RpcClient.required(answer.height()) + ": vote "
+                + answer.voteCount() + " on " + Quoted.of(decision) + "; "
+                + (answer.finalDecision().isPresent()
+                        ? "decided: " + Quoted.of(answer.finalDecision().orElseThrow())
+                        : answer.closed().isPresent()
+                                ? "closed without a result: " + answer.closed().orElseThrow()
+                                : "not decided yet"));
+    }
+}

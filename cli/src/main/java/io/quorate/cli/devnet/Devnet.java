@@ -1,0 +1,211 @@
+package io.quorate.cli.devnet;
+
+import io.quorate.cli.genesis.DevelopmentMembers;
+import io.quorate.cli.options.NewModuleOptions;
+import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.VotingPower;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Runs the validators of a development network as child processes. */
+final class Devnet implements AutoCloseable {
+    private static final int FIRST_PORT = 30_333;
+    private static final int FIRST_RPC_PORT = 9_944;
+
+    private final Terminal terminal;
+    private final Path directory;
+    private final boolean temporary;
+    private final SignatureScheme votes;
+    private final NewModuleOptions modules;
+    private final List<ValidatorProcess> validators = new ArrayList<>();
+    private final FreePorts ports = new FreePorts();
+    private boolean closed;
+
+    Devnet(Terminal terminal, Path directory, boolean temporary, SignatureScheme votes, NewModuleOptions modules) {
+        this.modules = modules;
+        this.terminal = terminal;
+        this.directory = directory;
+        this.temporary = temporary;
+        this.votes = votes;
+    }
+
+    /** The validators in the order of their start. The first is the bootnode of all others. */
+    List<ValidatorProcess> validators() {
+        return List.copyOf(validators);
+    }
+
+    /** Starts all validators, and returns when each of them answers. */
+    void start(int count) throws InterruptedException {
+        terminal.print("Starting " + count + (count == 1 ? " validator" : " validators") + "; data and logs are in "
+                + directory + (temporary ? ", deleted at the end (--keep keeps it)" : ""));
+        List<Identity> identities = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            identities.add(identity(i));
+        }
+        String chain = chain(identities);
+        List<String> jars = modules.copyTo(directory).stream()
+                .map(name -> "--module=" + directory.resolve(name))
+                .toList();
+        int bootnodePort = 0;
+        for (Identity identity : identities) {
+            ValidatorProcess.Ports own = new ValidatorProcess.Ports(ports.from(FIRST_PORT), ports.from(FIRST_RPC_PORT));
+            Optional<String> bootnode = bootnodePort == 0
+                    ? Optional.empty()
+                    : Optional.of("/ip4/127.0.0.1/tcp/" + bootnodePort + "/p2p/"
+                            + PeerIds.of(identities.get(0).node().publicKey()));
+            bootnodePort = bootnodePort == 0 ? own.peers() : bootnodePort;
+            synchronized (this) {
+                if (closed) {
+                    return;
+                }
+                validators.add(ValidatorProcess.start(
+                        directory,
+                        Stream.concat(identity.arguments().stream(), jars.stream())
+                                .toList(),
+                        identity.name(),
+                        chain,
+                        own,
+                        bootnode));
+            }
+        }
+        for (ValidatorProcess validator : validators) {
+            validator.awaitReady();
+            terminal.printf(
+                    "  %-9s process %d, RPC %s, metrics %s, log %s",
+                    validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl(), validator.log());
+        }
+        VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
+        long liars = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
+        long silent = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
+        terminal.print(
+                "They go on with " + silent + " of them stopped, and stay right with " + liars + " of them lying.");
+        terminal.print("");
+    }
+
+    /** A validator's keys, and the command-line arguments that select them. */
+    private record Identity(String name, KeyEntry node, Genesis.Member member, List<String> arguments) {}
+
+    private Identity identity(int index) {
+        DevelopmentKeys[] builtIn = DevelopmentKeys.values();
+        if (index < builtIn.length) {
+            DevelopmentKeys keys = builtIn[index];
+            return new Identity(keys.id(), keys.node(), DevelopmentMembers.of(keys, votes), List.of("--" + keys.id()));
+        }
+        String name = "validator-" + (index + 1);
+        Keystore keystore = Keystore.open(NodeKeys.directory(directory.resolve(name)));
+        KeyEntry node = keystore.loadOrGenerate(KeyPurpose.NODE.id(), KeyPurpose.NODE, Optional.empty());
+        KeyEntry validator =
+                keystore.loadOrGenerate(KeyPurpose.VALIDATOR.id(), KeyPurpose.VALIDATOR, votes, Optional.empty());
+        KeyEntry account =
+                keystore.loadOrGenerate(KeyPurpose.ACCOUNT.id(), KeyPurpose.ACCOUNT, votes.newest(), Optional.empty());
+        Genesis.Member member = new Genesis.Member(
+                name, validator.publicKey(), account.publicKey().address(), new VotingPower(DevelopmentMembers.STAKE));
+        return new Identity(name, node, member, List.of("--name", name));
+    }
+
+    /** A built-in chain if one has this scheme and this number of validators, otherwise a new genesis file. */
+    private String chain(List<Identity> identities) {
+        for (String name : Chains.NAMES) {
+            Genesis known = Chains.load(name);
+            if (modules.isDefault()
+                    && known.scheme().equals(votes.id())
+                    && known.members().size() == identities.size()) {
+                return name;
+            }
+        }
+        Genesis model = Chains.load("local");
+        Genesis genesis = new Genesis(
+                        model.chain(),
+                        "devnet-" + identities.size(),
+                        true,
+                        model.time(),
+                        votes.id(),
+                        model.delta(),
+                        model.blockInterval(),
+                        model.epochDuration(),
+                        SchemeOption.widened(model.limits(), votes),
+                        identities.stream().map(Identity::member).toList())
+                .withModules(modules.specs());
+        byte[] bytes = GenesisFile.write(genesis);
+        ChainId id = modules.check(bytes, "devnet").chain();
+        Path file = directory.resolve("genesis.json");
+        if (Files.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
+            throw OperatorException.usage(directory
+                    + " holds a chain with other validators, modules or settings: choose another --base-path");
+        }
+        FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
+        terminal.print("  genesis   " + file);
+        return file.toString();
+    }
+
+    /** Whether the validators are being stopped, so that their exit is expected. */
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
+    /** Messages about validators that have exited by themselves. Each is returned once. */
+    List<String> exitMessages() {
+        List<String> lines = new ArrayList<>();
+        for (ValidatorProcess validator : validators) {
+            validator.exitMessage().ifPresent(lines::add);
+        }
+        return isClosed() ? List.of() : lines;
+    }
+
+    /** Whether all validators have exited by themselves. */
+    boolean allExited() {
+        return validators.stream().noneMatch(ValidatorProcess::isAlive) && !isClosed();
+    }
+
+    /**
+     * Stops all validators, by force if needed. Deletes the temporary directory, unless a validator had exited by
+     * itself.
+     */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+        }
+        // The user may want the log of a validator that exited by itself.
+        boolean delete = temporary && validators.stream().allMatch(ValidatorProcess::isAlive);
+        validators.forEach(ValidatorProcess::requestStop);
+        validators.forEach(ValidatorProcess::awaitStop);
+        ports.close();
+        if (delete) {
+            delete();
+        }
+        terminal.print("All validators have stopped" + (delete ? "." : "; data and logs are in " + directory + "."));
+    }
+
+    private void delete() {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            terminal.err().println("quorate: could not delete " + directory + ": " + FileErrors.reason(e));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.quorate.cli.devnet;
+
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds free TCP ports for nodes that start later, and reserves them until it is closed.
+ *
+ * <p>A node needs seconds to open its ports, and meanwhile they look free to others who search. So this class holds the
+ * UDP port of the same number, and skips ports for which another process does that. Thread-safe.
+ */
+public final class FreePorts implements AutoCloseable {
+    private static final int TRIES = 1_000;
+
+    private final List<DatagramSocket> reservations = new ArrayList<>();
+
+    /**
+     * Reserves the first free port from this one on.
+     *
+     * @throws OperatorException if a thousand ports in a row are taken
+     */
+    public synchronized int from(int first) {
+        for (int port = first; port < first + TRIES && port <= 65_535; port++) {
+            if (reserve(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+                return port;
+            }
+        }
+        throw OperatorException.failure("no port from " + first + " on is free: end what uses them");
+    }
+
+    /** The reservation comes first: a look at the TCP port must not get in the way of a node that it is reserved for. */
+    private boolean reserve(InetSocketAddress address) {
+        try {
+            reservations.add(new DatagramSocket(address));
+        } catch (IOException reserved) {
+            return false;
+        }
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(address);
+            return true;
+        } catch (IOException taken) {
+            reservations.remove(reservations.size() - 1).close();
+            return false;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        reservations.forEach(DatagramSocket::close);
+        reservations.clear();
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The command {@code devnet}, which runs validators as child processes.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.cli.devnet;

@@ -1,0 +1,319 @@
+package io.quorate.cli.keys;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.cli.options.AccountOptions;
+import io.quorate.cli.options.DevelopmentKeyOptions;
+import io.quorate.cli.options.KeystorePassphrase;
+import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.terminal.CliJson;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyDescription;
+import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.p2p.identity.PeerIds;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** {@code quorate key}: manages keys in keystores, and shows the public development keys. */
+@Command(
+        name = "key",
+        addMethodSubcommands = false,
+        header = "Make, show, import and export keys.",
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "%nKeys are in DIR/keystore, one file each. The node's own are named node, validator and account.%n",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate key inspect --alice --json",
+            "  quorate key generate --purpose validator --base-path /var/lib/quorate --passphrase-file secret"
+        })
+public final class KeyCommand {
+    private static final int MAX_SEED_FILE_BYTES = 4096;
+
+    // Not a record: picocli calls toString, and a record takes 30 ms to make its own.
+    private final Terminal terminal;
+
+    public KeyCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** The command with this subcommand, or with all if there is no such one. To build all takes longer than to run one. */
+    public CommandSpec specification(String wanted) {
+        Map<String, Object> subcommands = new LinkedHashMap<>();
+        CommandLine.getCommandMethods(KeyCommand.class, null)
+                .forEach(method ->
+                        subcommands.put(method.getAnnotation(Command.class).name(), method));
+        subcommands.put("protection", new ProtectionCommand(terminal));
+        subcommands.put("rotate", new RotateCommand(terminal));
+        if (subcommands.containsKey(wanted)) {
+            subcommands.keySet().retainAll(Set.of(wanted));
+        }
+        CommandSpec specification = CommandSpec.forAnnotatedObject(this);
+        subcommands.forEach((name, subcommand) -> specification.addSubcommand(name, new CommandLine(subcommand)));
+        return specification;
+    }
+
+    /** Options that select a keystore and its passphrase. */
+    static final class KeystoreOptions {
+        @Option(names = "--base-path", required = true, paramLabel = "DIR", description = "The node's base path.")
+        private Path basePath = Path.of("");
+
+        @Option(
+                names = "--passphrase-file",
+                paramLabel = "FILE",
+                description = "Its first line is the passphrase. Else QUORATE_PASSPHRASE, else you are asked.")
+        private Optional<Path> passphraseFile = Optional.empty();
+
+        @Option(names = "--no-passphrase", description = "Not encrypted: for development chains only.")
+        private boolean withoutPassphrase;
+
+        Keystore keystore() {
+            return Keystore.open(NodeKeys.directory(basePath));
+        }
+
+        KeystorePassphrase passphrase(Terminal terminal, boolean isNew) {
+            return KeystorePassphrase.obtain(withoutPassphrase, passphraseFile, terminal, isNew);
+        }
+    }
+
+    private static final String JSON_HELP = "Print JSON.";
+    private static final String PURPOSE_HELP = "node, validator, account or instance.";
+    private static final String NAME_HELP = "The key file's name. Default: the purpose.";
+
+    @Command(
+            name = "generate",
+            header = "Make a key and keep it.",
+            footer = {"", "Example:", "  quorate key generate --purpose validator --base-path /var/lib/quorate"})
+    int generate(
+            @Mixin KeystoreOptions keystore,
+            @Option(names = "--purpose", required = true, paramLabel = "PURPOSE", description = PURPOSE_HELP)
+                    KeyPurpose purpose,
+            @Mixin SchemeOption votes,
+            @Option(names = "--name", paramLabel = "NAME", description = NAME_HELP) Optional<String> name,
+            @Option(names = "--json", description = JSON_HELP) boolean json) {
+        KeyEntry entry = KeyEntry.generate(purpose, scheme(purpose, votes), new SecureRandom());
+        return store(keystore, name.orElse(purpose.id()), entry, json);
+    }
+
+    @Command(
+            name = "import",
+            header = "Keep a key whose secret seed is in a file.",
+            footer = {"", "Example:", "  quorate key import --purpose node --base-path DIR --in seed.hex"})
+    int importKey(
+            @Mixin KeystoreOptions keystore,
+            @Option(names = "--purpose", required = true, paramLabel = "PURPOSE", description = PURPOSE_HELP)
+                    KeyPurpose purpose,
+            @Mixin SchemeOption votes,
+            @Option(names = "--name", paramLabel = "NAME", description = NAME_HELP) Optional<String> name,
+            @Option(
+                            names = "--in",
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "Holds the seed as hexadecimal digits: 64 for an Ed25519 key.")
+                    Path file,
+            @Option(names = "--json", description = JSON_HELP) boolean json) {
+        SignatureScheme scheme = scheme(purpose, votes);
+        byte[] text = FileErrors.explain("cannot read " + file, () -> PrivateFile.read(file, MAX_SEED_FILE_BYTES));
+        try {
+            byte[] seed = HexFormat.of().parseHex(new String(text, StandardCharsets.US_ASCII).strip());
+            KeyEntry entry = KeyEntry.of(purpose, scheme, seed);
+            return store(keystore, name.orElse(purpose.id()), entry, json);
+        } catch (IllegalArgumentException e) {
+            // Without the cause, whose message may contain a part of the secret.
+            throw OperatorException.failure(file + " holds no seed: it takes " + 2 * scheme.seedLength()
+                    + " hexadecimal digits and nothing else");
+        }
+    }
+
+    /** The scheme that a key of this purpose has on a chain of this scheme. */
+    private static SignatureScheme scheme(KeyPurpose purpose, SchemeOption votes) {
+        SignatureScheme scheme = votes.scheme();
+        if (purpose == KeyPurpose.NODE && scheme != SignatureSchemes.ed25519()) {
+            throw OperatorException.usage("a node key is always of ed25519: leave out --scheme");
+        }
+        return purpose == KeyPurpose.VALIDATOR ? scheme : scheme.newest();
+    }
+
+    private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
+        try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, true)) {
+            keystore.keystore().store(name, entry, keystorePassphrase.passphrase());
+        }
+        show(name, entry.purpose(), entry.publicKey(), json);
+        return 0;
+    }
+
+    private void show(String name, KeyPurpose purpose, PublicKey key, boolean json) {
+        if (json) {
+            terminal.print(CliJson.pretty(describe(name, purpose, key)));
+        } else {
+            terminal.print(purpose.id() + " key " + name + ": " + onChain(purpose, key));
+            if (purpose == KeyPurpose.NODE) {
+                terminal.print("peer id: " + PeerIds.of(key));
+            }
+        }
+    }
+
+    /** The chain knows accounts and instances by the addresses of their keys. */
+    private static PublicKey onChain(KeyPurpose purpose, PublicKey key) {
+        return purpose == KeyPurpose.VALIDATOR ? key : key.address();
+    }
+
+    private static ObjectNode describe(String name, KeyPurpose purpose, PublicKey key) {
+        ObjectNode node = Json.object();
+        node.put("name", name)
+                .put("purpose", purpose.id())
+                .put("publicKey", onChain(purpose, key).toHex());
+        if (purpose == KeyPurpose.NODE) {
+            node.put("peerId", PeerIds.of(key).text());
+        }
+        return node;
+    }
+
+    @Command(
+            name = "list",
+            header = "List the keys of a keystore.",
+            footer = {"", "Example:", "  quorate key list --base-path /var/lib/quorate"})
+    int list(
+            @Option(names = "--base-path", required = true, paramLabel = "DIR", description = "The node's base path.")
+                    Path basePath,
+            @Option(names = "--json", description = JSON_HELP) boolean json) {
+        Path directory = NodeKeys.directory(basePath);
+        Keystore keystore = AccountOptions.keystore(basePath);
+        ArrayNode all = Json.object().arrayNode();
+        for (String name : keystore.list()) {
+            Optional<KeyDescription> found = keystore.describe(name);
+            if (found.isEmpty()) {
+                continue;
+            }
+            KeyDescription key = found.get();
+            all.add(describe(name, key.purpose(), key.publicKey())
+                    .put("scheme", key.schemeId())
+                    .put("encrypted", key.encrypted()));
+            if (!json) {
+                terminal.printf(
+                        "%-20s %-10s %-8s %s%s",
+                        name,
+                        key.purpose().id(),
+                        key.schemeId(),
+                        onChain(key.purpose(), key.publicKey()).brief(),
+                        key.encrypted() ? "" : "  (not encrypted)");
+            }
+        }
+        if (json) {
+            terminal.print(CliJson.pretty(all));
+        } else if (all.isEmpty()) {
+            terminal.print("no keys in " + directory);
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "inspect",
+            header = "Show the public keys and the peer id of a node.",
+            footer = {
+                "",
+                "Examples:",
+                "  quorate key inspect --alice --json",
+                "  quorate key inspect --base-path /var/lib/quorate"
+            })
+    int inspect(
+            @Mixin DevelopmentKeyOptions development,
+            @Mixin SchemeOption votes,
+            @Option(names = "--base-path", paramLabel = "DIR", description = "Of the node with this base path.")
+                    Optional<Path> basePath,
+            @Option(names = "--json", description = JSON_HELP) boolean json) {
+        Optional<DevelopmentKeys> keys = development.get();
+        if (keys.isPresent() == basePath.isPresent()) {
+            throw OperatorException.usage(
+                    "key inspect: give either --base-path or one of --alice, --bob, --charlie, --dave, --eve,"
+                            + " --ferdie");
+        }
+        ObjectNode shown = Json.object();
+        if (keys.isPresent()) {
+            put(
+                    shown,
+                    Optional.of(keys.get().node().publicKey()),
+                    Optional.of(keys.get().validator(votes.scheme()).publicKey()),
+                    Optional.of(keys.get().account(votes.scheme()).publicKey()),
+                    votes.scheme().id());
+        } else {
+            Keystore keystore = AccountOptions.keystore(basePath.orElseThrow());
+            put(
+                    shown,
+                    keystore.describe(KeyPurpose.NODE.id()).map(KeyDescription::publicKey),
+                    keystore.describe(KeyPurpose.VALIDATOR.id()).map(KeyDescription::publicKey),
+                    keystore.describe(KeyPurpose.ACCOUNT.id()).map(KeyDescription::publicKey),
+                    keystore.describe(KeyPurpose.VALIDATOR.id())
+                            .map(KeyDescription::schemeId)
+                            .orElseGet(SignatureSchemes.ed25519()::id));
+        }
+        if (json) {
+            terminal.print(CliJson.pretty(shown));
+        } else {
+            shown.properties()
+                    .forEach(field -> terminal.printf(
+                            "%-20s %s", field.getKey(), field.getValue().asText()));
+        }
+        return 0;
+    }
+
+    private static void put(
+            ObjectNode shown,
+            Optional<PublicKey> node,
+            Optional<PublicKey> validator,
+            Optional<PublicKey> account,
+            String scheme) {
+        // The node makes its own key when it first starts.
+        node.ifPresent(key -> shown.put("peerId", PeerIds.of(key).text()).put("nodePublicKey", key.toHex()));
+        validator.ifPresent(key -> shown.put("validatorPublicKey", key.toHex()));
+        shown.put("scheme", scheme);
+        account.ifPresent(key -> shown.put("accountPublicKey", key.address().toHex()));
+    }
+
+    @Command(
+            name = "export",
+            header = "Write a key's secret seed to a new file of mode 0600.",
+            footer = {"", "Example:", "  quorate key export --base-path DIR --name validator --out seed.hex"})
+    int export(
+            @Mixin KeystoreOptions keystore,
+            @Option(names = "--name", required = true, paramLabel = "NAME", description = "The key file's name.")
+                    String name,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+                    Path file) {
+        KeyEntry entry;
+        try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, false)) {
+            entry = keystore.keystore()
+                    .load(name, keystorePassphrase.passphrase())
+                    .orElseThrow(() -> OperatorException.failure("there is no key " + name + ": see quorate key list"));
+        }
+        String seed = HexFormat.of().formatHex(entry.seed()) + "\n";
+        FileErrors.explain(
+                "cannot write " + file, () -> PrivateFile.write(file, seed.getBytes(StandardCharsets.US_ASCII)));
+        terminal.print("wrote the secret seed of " + entry.purpose().id() + " key " + name + " to " + file
+                + ": whoever reads it is you");
+        return 0;
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The command {@code key}: keystores, key rotation and slashing protection.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.cli.keys;

@@ -1,0 +1,89 @@
+package io.quorate.cli.options;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that choose the signing account: from a node's keystore, or from the public development keys. */
+public final class AccountOptions {
+    @Mixin
+    private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
+
+    @Option(names = "--base-path", paramLabel = "DIR", description = "Of the node with this base path.")
+    private Optional<Path> basePath = Optional.empty();
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "Its first line is the passphrase. Else QUORATE_PASSPHRASE, else you are asked.")
+    private Optional<Path> passphraseFile = Optional.empty();
+
+    @Option(names = "--no-passphrase", description = "The keys are not encrypted: on development chains only.")
+    private boolean withoutPassphrase;
+
+    /** Whether any account was chosen. */
+    public boolean isGiven() {
+        return basePath.isPresent() || development.get().isPresent();
+    }
+
+    public Signer account(Terminal terminal, SignatureScheme votes) {
+        return developmentKeys()
+                .map(keys -> keys.account(votes).signer())
+                .orElseGet(() -> load(KeyPurpose.ACCOUNT.id(), terminal));
+    }
+
+    /** The key that votes. Development keys are made for the scheme; others have one. */
+    public Signer validator(Terminal terminal, SignatureScheme votes) {
+        return developmentKeys()
+                .map(keys -> keys.validator(votes).signer())
+                .orElseGet(() -> load(KeyPurpose.VALIDATOR.id(), terminal));
+    }
+
+    /** The keystore. Fails for development keys, which are in none. */
+    Keystore keystore() {
+        return keystore(basePath.orElseThrow(() -> OperatorException.usage(
+                "everybody knows the development keys, and no base path keeps them: give --base-path")));
+    }
+
+    /** The keystore under a base path, which must exist. */
+    public static Keystore keystore(Path basePath) {
+        Path directory = NodeKeys.directory(basePath);
+        if (!Files.isDirectory(directory)) {
+            throw OperatorException.failure("there is no keystore " + directory + ": check --base-path");
+        }
+        return Keystore.open(directory);
+    }
+
+    KeystorePassphrase passphrase(Terminal terminal) {
+        return KeystorePassphrase.obtain(withoutPassphrase, passphraseFile, terminal, false);
+    }
+
+    private Optional<DevelopmentKeys> developmentKeys() {
+        Optional<DevelopmentKeys> keys = development.get();
+        if (keys.isPresent() == basePath.isPresent()) {
+            throw OperatorException.usage(
+                    "give either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie");
+        }
+        return keys;
+    }
+
+    private Signer load(String name, Terminal terminal) {
+        try (KeystorePassphrase keystorePassphrase = passphrase(terminal)) {
+            return keystore()
+                    .load(name, keystorePassphrase.passphrase())
+                    .map(KeyEntry::signer)
+                    .orElseThrow(() -> OperatorException.failure("there is no key " + name + ": see quorate key list"));
+        }
+    }
+}

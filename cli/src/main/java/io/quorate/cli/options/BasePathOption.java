@@ -1,0 +1,29 @@
+package io.quorate.cli.options;
+
+import io.quorate.node.config.OperatorException;
+import io.quorate.storage.BasePath;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The option that names a node's base path, for commands that read or fill it. */
+public final class BasePathOption {
+    @Option(names = "--base-path", required = true, paramLabel = "DIR", description = "The node's base path.")
+    private Path path = Path.of("");
+
+    public Path path() {
+        return path;
+    }
+
+    /** The base path, in which a node must have run. */
+    public Path existing() {
+        return existing(path);
+    }
+
+    /** Returns a base path in which a node has run. */
+    public static Path existing(Path path) {
+        if (!BasePath.isIn(path)) {
+            throw OperatorException.failure("there is no node's data in " + path + ": check --base-path");
+        }
+        return path;
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorate.cli.options;
+
+import io.quorate.cli.terminal.SystemText;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.Passphrase;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.PassphraseSource;
+import java.io.Console;
+import java.nio.CharBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The passphrase for one use of a keystore; empty for an unencrypted keystore. Wiped when closed. */
+public record KeystorePassphrase(Optional<Passphrase> passphrase) implements AutoCloseable {
+    /**
+     * Gets the passphrase from the file, else from the environment, else from a prompt.
+     *
+     * @param plain whether the operator chose to use none
+     * @param isNew whether the prompt asks twice
+     */
+    public static KeystorePassphrase obtain(boolean plain, Optional<Path> file, Terminal terminal, boolean isNew) {
+        if (plain) {
+            if (file.isPresent()) {
+                throw OperatorException.usage(
+                        "--no-passphrase and --passphrase-file contradict each other: give one of them");
+            }
+            return new KeystorePassphrase(Optional.empty());
+        }
+        Optional<Passphrase> given = PassphraseSource.read(file, terminal.environment());
+        return new KeystorePassphrase(given.or(() -> Optional.of(ask(terminal, isNew))));
+    }
+
+    private static Passphrase ask(Terminal terminal, boolean isNew) {
+        Optional<Console> found = Optional.ofNullable(System.console());
+        if (!terminal.interactive() || found.isEmpty()) {
+            throw OperatorException.usage("the key needs a passphrase: give --passphrase-file, set "
+                    + PassphraseSource.VARIABLE + ", or say --no-passphrase for a development chain");
+        }
+        Console console = found.get();
+        char[] first = read(console, "Passphrase: ");
+        if (isNew) {
+            char[] second = read(console, "Again: ");
+            boolean same = Arrays.equals(first, second);
+            Arrays.fill(second, '\0');
+            if (!same) {
+                throw OperatorException.usage("the two passphrases differ: try again");
+            }
+        }
+        Passphrase passphrase = Passphrase.of(first);
+        Arrays.fill(first, '\0');
+        return passphrase;
+    }
+
+    private static char[] read(Console console, String prompt) {
+        char[] typed = Optional.ofNullable(console.readPassword(prompt))
+                .orElseThrow(() -> OperatorException.usage("no passphrase was given"));
+        SystemText.check("what was typed", CharBuffer.wrap(typed));
+        return typed;
+    }
+
+    @Override
+    public void close() {
+        passphrase.ifPresent(Passphrase::wipe);
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorate.cli.options;
+
+import com.google.protobuf.Message;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.LoadedChain;
+import io.quorate.api.module.ModuleJar;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.text.Nearest;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.ledger.Ledger;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.ModuleSpec;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that choose the modules of a new chain. */
+public final class NewModuleOptions {
+    private static final int MAX_SETTINGS_BYTES = 4 << 20;
+
+    @Option(
+            names = "--module",
+            paramLabel = "FILE.jar",
+            description =
+                    "Add the modules of a jar to the built-in ones, quorum and kv. It runs without a sandbox. May be repeated.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = "--module-settings",
+            paramLabel = "NAME=JSON",
+            description = "The settings of a module; NAME=@FILE reads them from a file. May be repeated.")
+    private Map<String, String> settings = Map.of();
+
+    private Optional<List<ModuleJar>> jars = Optional.empty();
+
+    public boolean isDefault() {
+        return files.isEmpty() && settings.isEmpty();
+    }
+
+    /** The jars, read once. */
+    List<ModuleJar> jars() {
+        jars = jars.or(() -> Optional.of(files.stream().map(Chains::jar).toList()));
+        return jars.orElseThrow();
+    }
+
+    /** The entries of genesis. */
+    public List<ModuleSpec> specs() {
+        List<ModuleSpec> specs = new ArrayList<>();
+        Ledger.SPECS.forEach(spec ->
+                specs.add(withSettings(spec, Ledger.SCHEMAS.find(spec.name()).orElseThrow())));
+        for (ModuleJar jar : jars()) {
+            for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
+                String name = module.schema().name();
+                if (specs.stream().anyMatch(spec -> spec.name().equals(name))) {
+                    throw OperatorException.usage(jar.file() + ": the chain has a module named " + name + " already");
+                }
+                specs.add(withSettings(jar.spec(module.schema()), module.schema()));
+            }
+        }
+        List<String> names = specs.stream().map(ModuleSpec::name).toList();
+        for (String name : settings.keySet()) {
+            if (!names.contains(name)) {
+                throw OperatorException.usage(
+                        "--module-settings: there is no module \"" + name + "\"; " + Nearest.hint(name, names));
+            }
+        }
+        return specs;
+    }
+
+    /** Checks a new genesis file as a node would, and returns its content. */
+    public Genesis check(byte[] file, String source) {
+        Genesis genesis = GenesisFile.parse(file, source);
+        return OperatorException.check(source + ": ", () -> LoadedChain.of(genesis, jars()))
+                .genesis();
+    }
+
+    /** Copies the jars into a directory, each named by its hash, and returns their paths relative to it. */
+    public List<String> copyTo(Path directory) {
+        List<String> names = new ArrayList<>();
+        for (ModuleJar jar : jars()) {
+            String name = "module-" + jar.hash().toHex().substring(0, 16) + ".jar";
+            FileErrors.explain(
+                    "cannot write to " + directory, () -> Files.write(directory.resolve(name), jar.toBytes()));
+            names.add(name);
+        }
+        return names;
+    }
+
+    private ModuleSpec withSettings(ModuleSpec spec, ModuleSchema<?, ?, ?, ?> schema) {
+        String text = settings.get(spec.name());
+        if (text == null) {
+            return spec;
+        }
+        byte[] json = text.startsWith("@")
+                ? FileErrors.explain(
+                        "cannot read " + text.substring(1),
+                        () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
+                : text.getBytes(StandardCharsets.UTF_8);
+        Message parsed = OperatorException.check(
+                "--module-settings " + spec.name() + ": ",
+                () -> schema.decodeSettings(Encoding.embed(ProtoJson.parse(schema.settings(), Json.read(json)))));
+        return new ModuleSpec(spec.name(), spec.version(), Encoding.embed(parsed), spec.jar());
+    }
+}

@@ -1,0 +1,37 @@
+package io.quorate.cli.options;
+
+import io.quorate.client.About;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Receipt;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Fetches a node's receipts, and verifies them from genesis or a trusted block. */
+public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
+    /** Asks for a receipt that begins at the trusted block. */
+    public Receipt fetch(QuorateClient node, About about) throws RpcErrorException, IOException, InterruptedException {
+        return node.receipt(about, trusted.map(Pin::height));
+    }
+
+    /** @throws OperatorException if the receipt is refused */
+    public Outcome.Proven verify(Receipt receipt, String what) {
+        Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
+        if (outcome instanceof Outcome.Refused refused) {
+            throw OperatorException.failure("the node's receipt of " + what + " is refused at check "
+                    + refused.check().id() + ": " + refused.reason());
+        }
+        return (Outcome.Proven) outcome;
+    }
+
+    /** Fetches a receipt and verifies it. */
+    public Outcome.Proven prove(QuorateClient node, About about, String what)
+            throws RpcErrorException, IOException, InterruptedException {
+        return verify(fetch(node, about), what);
+    }
+}

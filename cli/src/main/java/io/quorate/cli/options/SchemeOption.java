@@ -1,0 +1,32 @@
+package io.quorate.cli.options;
+
+import io.quorate.api.text.Nearest;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.BlockLimits;
+import picocli.CommandLine.Option;
+
+/** The option that names the scheme of a chain's signatures. */
+public final class SchemeOption {
+    @Option(
+            names = "--scheme",
+            paramLabel = "SCHEME",
+            defaultValue = "ed25519",
+            description = "Of the chain's signatures: ed25519 (default), ml-dsa-65, falcon-1024, or"
+                    + " ed25519+ml-dsa-65 or ed25519+falcon-1024, where both must hold.")
+    private String id = "ed25519";
+
+    public SignatureScheme scheme() {
+        return SignatureSchemes.byId(id)
+                .orElseThrow(() -> OperatorException.usage("--scheme: there is no scheme \"" + Nearest.shortened(id)
+                        + "\"; " + Nearest.hint(id, SignatureSchemes.IDS)));
+    }
+
+    /** The limits, with as many more bytes as evidence of this scheme may take. */
+    public static BlockLimits widened(BlockLimits limits, SignatureScheme scheme) {
+        return new BlockLimits(
+                Math.max(limits.bytes(), Limits.accusation(scheme)), limits.transactions(), limits.operations());
+    }
+}

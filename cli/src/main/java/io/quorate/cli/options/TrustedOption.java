@@ -1,0 +1,60 @@
+package io.quorate.cli.options;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Height;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The option of every command that verifies a chain or writes a proof: see verifying.md, The trusted block. */
+public final class TrustedOption {
+    @Option(
+            names = "--trusted",
+            paramLabel = "HEIGHT:ID",
+            description =
+                    "A block that is known to be final: proofs must lead from it. Proofs from genesis alone trust the keys of every past quorum.")
+    private Optional<String> text = Optional.empty();
+
+    public Optional<Pin> pin() {
+        return text.map(given -> OperatorException.check("--trusted " + given + ": ", () -> Pin.parse(given)));
+    }
+
+    /** The verification of a node's receipts, if {@code --chain} was given. */
+    public Optional<ReceiptTrust> receipts(Optional<String> chain) {
+        if (chain.isEmpty() && text.isPresent()) {
+            throw OperatorException.usage("--trusted needs --chain: without it nothing is verified");
+        }
+        return chain.map(name -> new ReceiptTrust(Chains.load(name), pin()));
+    }
+
+    /** @throws OperatorException unless the store of a base path has the block */
+    public static void requireIn(BlockStore store, Path path, Pin pin) {
+        Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
+        BlockHeader own = store.header(pin.height())
+                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height()
+                        + " to compare with --trusted: give a block from " + store.oldest() + " to " + head));
+        if (!pin.is(own)) {
+            throw OperatorException.failure(
+                    path + " has block " + Pin.of(own)
+                            + ", not the trusted block: check --trusted; if it is right, this is a fork: see quorate forensics");
+        }
+    }
+
+    /** Says what a verification began at. */
+    public static String from(Optional<Pin> start) {
+        return start.map(pin -> "from the trusted block " + pin.height()).orElse("from genesis only");
+    }
+
+    /** Prints the assumption of a verification from genesis. */
+    public static void note(Optional<Pin> start, Terminal terminal) {
+        if (start.isEmpty()) {
+            terminal.print("note: " + OfflineVerifier.UNPINNED);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.quorate.cli.rpc;
+
+import io.quorate.api.rpc.AsOf;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Consistency;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Height;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Options that say how recent a read must be (consistency.md, Clients). */
+public final class ConsistencyOptions {
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            description =
+                    "bounded: a node that knows that it is stale refuses. stale: whatever the node has. linearizable:"
+                            + " includes every finished write. Default: bounded; linearizable for a single read with several nodes.")
+    private Optional<String> level = Optional.empty();
+
+    @Option(
+            names = "--min-height",
+            paramLabel = "N",
+            description = "Wait until the node has this block, such as that of a write at another node.")
+    private long minHeight;
+
+    /** The client for a single read. With several nodes, the previous command may have written at any of them. */
+    public RpcClient forRead(RpcClient client) {
+        return apply(
+                client,
+                client.connection().urls().size() > 1 && minHeight == 0
+                        ? Consistency.LINEARIZABLE
+                        : Consistency.BOUNDED);
+    }
+
+    /** The client for a read that is repeated until its answer changes. */
+    public RpcClient forPolling(RpcClient client) {
+        return apply(client, Consistency.BOUNDED);
+    }
+
+    private RpcClient apply(RpcClient client, Consistency fallback) {
+        Consistency chosen = level.map(ConsistencyOptions::parse).orElse(fallback);
+        if (minHeight < 0) {
+            throw OperatorException.usage("--min-height " + minHeight + ": it is 0 or more");
+        }
+        if (minHeight > 0 && chosen == Consistency.STALE) {
+            throw OperatorException.usage("--min-height contradicts --consistency stale: give one of them");
+        }
+        client.connection().observe(new Height(minHeight));
+        return client.with(chosen);
+    }
+
+    private static Consistency parse(String text) {
+        return Stream.of(Consistency.values())
+                .filter(each -> each.label().equals(text))
+                .findFirst()
+                .orElseThrow(() ->
+                        OperatorException.usage("--consistency " + text + ": it is bounded, stale or linearizable"));
+    }
+
+    /** Says on standard error if an answer comes from a stale node. */
+    public static void warnIfStale(AsOf asOf, Terminal terminal) {
+        if (asOf.stale()) {
+            terminal.err()
+                    .println("quorate: stale read, as of block "
+                            + asOf.height() + " at "
+                            + Instant.ofEpochMilli(asOf.timeMillis().millis()));
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.quorate.cli.rpc;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.text.Durations;
+import io.quorate.client.Consistency;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.TokenFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.URI;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Calls a node's JSON-RPC, or that of the next when it cannot serve. Reports every failure as an OperatorException. Thread-safe. */
+public record RpcClient(RpcConnection connection) {
+    /** A node's default address. */
+    static final String DEFAULT_URL = "http://127.0.0.1:9944";
+
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
+    static final String DEFAULT_TIMEOUT = "20s";
+
+    /**
+     * Creates a client for the node at this URL.
+     *
+     * @throws OperatorException if the text is not a valid URL
+     */
+    public static RpcClient at(String url) {
+        return at(url, Optional.empty());
+    }
+
+    /**
+     * Creates a client with a bearer token. Without one, uses the token that a node on this machine left for its
+     * operator.
+     */
+    public static RpcClient at(String url, Optional<String> token) {
+        return at(List.of(url), token, Durations.parse(DEFAULT_TIMEOUT));
+    }
+
+    /** Creates a client that goes on with the next node when one is unreachable or stale. */
+    static RpcClient at(List<String> urls, Optional<String> token, Duration timeout) {
+        return new RpcClient(
+                new RpcConnection(urls.stream().map(url -> node(url, token)).toList(), timeout));
+    }
+
+    /** A view whose reads have this consistency. */
+    public RpcClient with(Consistency level) {
+        return new RpcClient(connection.with(level));
+    }
+
+    /** A view whose calls all end within this time from now. */
+    public RpcClient within(Duration time) {
+        return new RpcClient(connection.within(time));
+    }
+
+    private static RpcConnection.Node node(String url, Optional<String> token) {
+        try {
+            return new RpcConnection.Node(url, token.or(() -> operatorToken(URI.create(url))));
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.usage("--rpc " + url + ": write it like " + DEFAULT_URL);
+        }
+    }
+
+    private static Optional<String> operatorToken(URI url) {
+        return Optional.ofNullable(url.getHost())
+                .filter(LOOPBACK::contains)
+                .flatMap(host -> TokenFile.ofPort(url.getPort()))
+                .filter(Files::exists)
+                .map(TokenFile::read);
+    }
+
+    public interface Call<T> {
+        T of(QuorateClient client) throws RpcErrorException, IOException, InterruptedException;
+    }
+
+    /**
+     * Makes calls through the typed client, all within one timeout.
+     *
+     * @param what name of the call, for error messages
+     * @throws OperatorException if the call fails
+     */
+    public <T> T typed(String what, Call<T> call) throws InterruptedException {
+        return typed(what, Duration.ZERO, call);
+    }
+
+    /** The same, with the time for which the user has asked to wait on top of the timeout. */
+    public <T> T typed(String what, Duration wait, Call<T> call) throws InterruptedException {
+        try {
+            return call.of(
+                    new QuorateClient(connection.within(connection.timeout().plus(wait))));
+        } catch (RpcErrorException e) {
+            String line = describe(e);
+            throw OperatorException.failure(line.startsWith(what + " ") ? line : what + ": " + line, e);
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    /**
+     * Makes a call and returns its result.
+     *
+     * @throws OperatorException if the call fails
+     */
+    public <T extends Record> T call(String method, ObjectNode parameters, Class<T> type) throws InterruptedException {
+        return typed(method, client -> tryCall(method, parameters, type));
+    }
+
+    public <T extends Record> T call(String method, Class<T> type) throws InterruptedException {
+        return call(method, Json.object(), type);
+    }
+
+    /** Makes a call. Reports errors of the RPC and of the connection separately. */
+    public <T extends Record> T tryCall(String method, ObjectNode parameters, Class<T> type)
+            throws RpcErrorException, IOException, InterruptedException {
+        return new QuorateClient(connection).call(method, parameters, type);
+    }
+
+    /** A member that the answer to this request must have. */
+    public static <T> T required(Optional<T> member) {
+        return member.orElseThrow(() -> OperatorException.failure("the node's answer is incomplete: ask another node"));
+    }
+
+    /** A node's error, with its advice in the words of the command line. */
+    public static String describe(RpcErrorException e) {
+        // Starts with the ledger's own code if there is one, because the documentation lists those.
+        return e.data("code").map(word -> word + ": ").orElse("")
+                + String.valueOf(e.getMessage())
+                        .replace(
+                                "ask tx.wait",
+                                "see quorate diagnose, and quorate tx "
+                                        + e.data("txId").orElse("ID")
+                                        + e.data("expiryMillis")
+                                                .map(time -> " --expiry " + time)
+                                                .orElse(""))
+                        .replace(
+                                "read with consistency \"stale\"",
+                                "see quorate diagnose; commands that only read take --consistency stale");
+    }
+
+    /** The error message for a call without an answer. */
+    public OperatorException unreachable(IOException e) {
+        // The failures of earlier nodes are suppressed ones.
+        String where = e.getSuppressed().length == 0
+                ? shown()
+                : connection.urls().stream().map(RpcClient::shown).collect(Collectors.joining(" or "));
+        String line;
+        if (e instanceof HttpTimeoutException) {
+            line = "the node at " + where + " does not answer in time";
+        } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
+            line = "no node answers at " + where + ": start the node, or say where it runs with --rpc URL";
+        } else if (e instanceof SocketException || e instanceof EOFException) {
+            line = "what answers at " + where
+                    + " closed the connection, maybe after it took the call: a node does so when it stops or is overloaded; else check --rpc";
+        } else if (String.valueOf(e.getMessage()).startsWith("HTTP status 401")) {
+            line = "authentication failed at " + where + " (HTTP 401): pass a token with --rpc-token-file";
+        } else {
+            line = "invalid response from " + where + ": " + e.getMessage();
+        }
+        return OperatorException.failure(line, e);
+    }
+
+    /** The URL without the trailing slash, which the user has not typed. */
+    public String shown() {
+        return shown(connection.url());
+    }
+
+    private static String shown(URI url) {
+        String text = url.toString();
+        return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+    }
+}

@@ -1,0 +1,163 @@
+package io.quorate.cli.simulate;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.simulator.Simulation;
+import io.quorate.simulator.report.Trace;
+import io.quorate.simulator.scenario.Scenario;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate replay}: repeats a recorded simulation, and reports the first difference. */
+@Command(
+        name = "replay",
+        header = "Run a recorded simulation again, and compare.",
+        description = {
+            "",
+            "FILE is a trace that quorate simulate wrote. A replay is exact with the build that wrote the trace.",
+            "",
+            "Exit status 1 if it goes another way than recorded.",
+            ""
+        },
+        sortOptions = false,
+        footer = {
+            "",
+            "Examples:",
+            "  quorate simulate --nodes 4 --faulty 1 --trace run.trace",
+            "  quorate replay run.trace --stop-at 120"
+        })
+public final class ReplayCommand implements Callable<Integer> {
+    private static final int MAX_LINE = 1 << 20;
+
+    private final Terminal terminal;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "A trace of quorate simulate.")
+    private Path file = Path.of(".");
+
+    @Option(names = "--stop-at", paramLabel = "N", description = "Print the events up to the Nth, and stop.")
+    private Optional<Long> stopAt = Optional.empty();
+
+    public ReplayCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        stopAt.filter(last -> last < 1).ifPresent(last -> {
+            throw OperatorException.usage("replay: --stop-at " + last + ": give a number from 1 on");
+        });
+        try (BufferedReader recorded = Files.newBufferedReader(file)) {
+            String head = line(recorded).orElse("");
+            if (!head.startsWith(TraceFile.HEAD)) {
+                throw OperatorException.failure(file + " is not a trace of quorate simulate");
+            }
+            return replay(scenario(head.substring(TraceFile.HEAD.length())), recorded);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Reads a line of limited length. BufferedReader.readLine has no limit. */
+    private static Optional<String> line(BufferedReader recorded) throws IOException {
+        StringBuilder line = new StringBuilder();
+        int next = recorded.read();
+        if (next < 0) {
+            return Optional.empty();
+        }
+        for (; next >= 0 && next != '\n'; next = recorded.read()) {
+            if (line.length() == MAX_LINE) {
+                throw new IOException("a line of it is longer than " + MAX_LINE + " characters");
+            }
+            line.append((char) next);
+        }
+        return Optional.of(line.toString());
+    }
+
+    private OperatorException unreadable(IOException e) {
+        return OperatorException.failure("cannot read " + file + ": " + FileErrors.reason(e), e);
+    }
+
+    private Scenario scenario(String options) {
+        SimulateCommand command = new SimulateCommand(terminal);
+        try {
+            new CommandLine(command).parseArgs(options.split(" ", -1));
+        } catch (ParameterException e) {
+            throw OperatorException.failure(
+                    "the first line of " + file + " names options that do not exist: " + e.getMessage());
+        }
+        return command.scenario();
+    }
+
+    private int replay(Scenario scenario, BufferedReader recorded) {
+        Comparison comparison = new Comparison(recorded);
+        Simulation.run(scenario, new Trace(comparison::take) {
+            @Override
+            public boolean hasSeenEnough() {
+                return comparison.finished;
+            }
+        });
+        comparison.readFailure.ifPresent(e -> {
+            throw unreadable(e);
+        });
+        if (comparison.different) {
+            return 1;
+        }
+        if (!comparison.finished && comparison.next().isPresent()) {
+            terminal.print("The run ends after " + comparison.count + " events; the trace goes on.");
+            return 1;
+        }
+        terminal.print("The same run: " + comparison.count + " events.");
+        return 0;
+    }
+
+    private final class Comparison {
+        private final BufferedReader recorded;
+        private long count;
+        private boolean different;
+        private boolean finished;
+        private Optional<IOException> readFailure = Optional.empty();
+
+        Comparison(BufferedReader recorded) {
+            this.recorded = recorded;
+        }
+
+        void take(String line) {
+            if (finished) {
+                return;
+            }
+            count++;
+            if (stopAt.isPresent()) {
+                terminal.print(count + "  " + line);
+            }
+            Optional<String> expected = next();
+            if (!expected.equals(Optional.of(line))) {
+                terminal.print("Event " + count + " differs:");
+                terminal.print("  recorded  " + expected.orElse("(the end)"));
+                terminal.print("  now       " + line);
+                different = true;
+            }
+            finished = different || stopAt.filter(last -> count >= last).isPresent();
+        }
+
+        Optional<String> next() {
+            try {
+                return line(recorded);
+            } catch (IOException e) {
+                // Reported after the run, because an observer must not stop the simulation.
+                readFailure = Optional.of(e);
+                finished = true;
+                return Optional.empty();
+            }
+        }
+    }
+}

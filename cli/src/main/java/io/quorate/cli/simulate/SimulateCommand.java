@@ -1,0 +1,325 @@
+package io.quorate.cli.simulate;
+
+import io.quorate.api.text.Nearest;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.OperatorException;
+import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.scenario.ChainSettings;
+import io.quorate.simulator.scenario.Delays;
+import io.quorate.simulator.scenario.Scenario;
+import io.quorate.simulator.scenario.ScenarioException;
+import io.quorate.simulator.scenario.SimulateOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
+/** {@code quorate simulate}: simulates a cluster in virtual time and prints each round. */
+@Command(
+        name = "simulate",
+        header = "Simulate a cluster with faulty nodes, and tell what happens.",
+        description = {
+            "",
+            "Runs the node's own consensus for every validator in one thread and virtual time. The same options and"
+                    + " seed give the same run. At the end the network heals, and all honest nodes must come together;"
+                    + " every invariant is checked after each event. Exit status 1 if one is lost.",
+            ""
+        },
+        sortOptions = false,
+        footer = {
+            "",
+            "Examples:",
+            "  quorate simulate --nodes 5 --faulty 1",
+            "  quorate simulate --nodes 7 --faulty 2 --byzantine silent,equivocate --delay wan --rounds 10",
+            "  quorate simulate --nodes 4 --partition 1s..5s:0,1/2,3 --loss 0.05"
+        })
+public final class SimulateCommand implements Callable<Integer> {
+    private static final int NODES = 5;
+    private static final String DELAY = "5..15ms";
+    private static final long ROUNDS = 5;
+    private static final long MIX_ROUNDS = 100;
+    private static final long MAX_MIX_ROUNDS = 1_000_000;
+    private static final int MAX_MINUTES = 10_000;
+    private static final int MAX_JOBS = 256;
+
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Validators. Default: 5.")
+    private Optional<Integer> nodes = Optional.empty();
+
+    @Option(names = "--faulty", paramLabel = "F", description = "How many of them are Byzantine.")
+    private Optional<Integer> faulty = Optional.empty();
+
+    @Option(
+            names = "--byzantine",
+            paramLabel = "KIND",
+            split = ",",
+            description = "What the faulty do, in turn; KIND+KIND does both. Default: equivocate. Kinds: silent,"
+                    + " equivocate, equivocate-to-one, double-notarize, double-finalize, nullify-and-finalize,"
+                    + " invalid-block, wrong-root, stale-parent, withhold, forge-certificates, replay, future-spam, frame, half,"
+                    + " twins, mangle, dawdle, nullify, brag, chameleon, over-limit, bad-transaction, forge-evidence,"
+                    + " signature-flood, split-finalize, split-notarize.")
+    private List<String> byzantine = new ArrayList<>();
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "42",
+            description = "What chance comes from. Default: 42.")
+    private long seed = 42;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Rounds before the network heals; it waits for --partition and --crashes. Default: 5.")
+    private Optional<Long> rounds = Optional.empty();
+
+    @Option(names = "--powers", paramLabel = "P", split = ",", description = "Power of each node. Default: one each.")
+    private List<Long> powers = new ArrayList<>();
+
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            description = "Of a message: lan, wan, 5ms, or 5..40ms. Default: 5..15ms.")
+    private Optional<String> delay = Optional.empty();
+
+    @Option(names = "--loss", paramLabel = "SHARE", description = "Of messages, such as 0.05.")
+    private Optional<Double> loss = Optional.empty();
+
+    @Option(names = "--duplication", paramLabel = "SHARE", description = "Of messages.")
+    private Optional<Double> duplication = Optional.empty();
+
+    @Option(
+            names = "--partition",
+            paramLabel = "SPAN",
+            description = "When the network is split, and perhaps how: 1s..5s or 1s..5s:0,1/2,3.")
+    private Optional<String> partition = Optional.empty();
+
+    @Option(names = "--crashes", paramLabel = "N", description = "Kills at random moments.")
+    private Optional<Integer> crashes = Optional.empty();
+
+    @Option(
+            names = "--scheme",
+            paramLabel = "SCHEME",
+            defaultValue = ChainSettings.SIMULATED,
+            description =
+                    "Of the validators' signatures, as in genesis files. Default: simulated, which is much faster.")
+    private String scheme = ChainSettings.SIMULATED;
+
+    @Option(
+            names = "--mix",
+            description = "Draw everything from the seed: set, network, faults and lies, as the soak does. What it"
+                    + " draws cannot be given as well; --rounds is then 100 by default.")
+    private boolean mix;
+
+    @Option(
+            names = "--without",
+            paramLabel = "PART",
+            split = ",",
+            description = "With --mix: leave these parts out, as a shrunk failure names them.")
+    private List<Integer> without = new ArrayList<>();
+
+    @Option(
+            names = "--stop-after",
+            paramLabel = "N",
+            description =
+                    "With --mix: let the network heal after so many rounds, with all times as drawn for --rounds.")
+    private Optional<Long> stopAfter = Optional.empty();
+
+    @Option(names = "--minutes", paramLabel = "N", description = "With --mix: seed after seed, for so long.")
+    private Optional<Integer> minutes = Optional.empty();
+
+    @Option(names = "--jobs", paramLabel = "N", description = "With --minutes: runs at a time. Default: 1.")
+    private Optional<Integer> jobs = Optional.empty();
+
+    @Option(
+            names = "--keep",
+            paramLabel = "DIR",
+            description =
+                    "With --minutes: write the traces of the first " + Soak.MAX_TRACES + " seeds that fail there.")
+    private Optional<Path> keep = Optional.empty();
+
+    @Option(names = "--trace", paramLabel = "FILE", description = "Write every event, for quorate replay.")
+    private Optional<Path> trace = Optional.empty();
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Draw the rounds as a picture of space and time.")
+    private Optional<Path> html = Optional.empty();
+
+    @Option(names = "--live", description = "Show each round as it happens, at a pace to follow.")
+    private boolean live;
+
+    @Option(names = "--json", description = "One JSON object, for programs.")
+    private boolean json;
+
+    public SimulateCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        checkCombinations();
+        checkScheme();
+        if (minutes.isPresent()) {
+            return soak(minutes.get());
+        }
+        Scenario scenario = scenario();
+        SimulationShow show =
+                new SimulationShow(terminal, scenario, mix ? 0 : rounds(), new SimulationShow.Style(live, json));
+        return show.run(trace, html, replayOptions());
+    }
+
+    private void checkScheme() {
+        if (!scheme.equals(ChainSettings.SIMULATED)
+                && SignatureSchemes.byId(scheme).isEmpty()) {
+            throw OperatorException.usage("simulate: --scheme: there is no scheme \"" + Nearest.shortened(scheme)
+                    + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
+        }
+    }
+
+    private int soak(int length) throws InterruptedException {
+        int parallelRuns = jobs.orElse(1);
+        if (length < 1 || length > MAX_MINUTES || parallelRuns < 1 || parallelRuns > MAX_JOBS) {
+            throw OperatorException.usage(
+                    "simulate: --minutes is from 1 to " + MAX_MINUTES + ", --jobs from 1 to " + MAX_JOBS);
+        }
+        return new Soak(terminal, checkedRounds(), scheme, json, keep).run(seed, parallelRuns, length);
+    }
+
+    /** Rejects options that contradict each other, or that have no effect without another option. */
+    private void checkCombinations() {
+        if (mix) {
+            requireAbsent(
+                    "--mix",
+                    "draws that from the seed",
+                    List.of(
+                            "--nodes",
+                            "--faulty",
+                            "--byzantine",
+                            "--powers",
+                            "--delay",
+                            "--loss",
+                            "--duplication",
+                            "--partition",
+                            "--crashes"));
+        } else {
+            requirePresent("--mix", List.of("--minutes", "--without", "--stop-after"));
+        }
+        if (minutes.isPresent()) {
+            requireAbsent(
+                    "--minutes",
+                    "runs many seeds, and that is for one",
+                    List.of("--trace", "--html", "--live", "--without", "--stop-after"));
+        } else {
+            requirePresent("--minutes", List.of("--jobs", "--keep"));
+        }
+        if (json) {
+            requireAbsent("--json", "tells nothing before the end", List.of("--live"));
+        }
+        if (mix) {
+            requireAbsent("--mix", "tells no rounds", List.of("--live"));
+        }
+    }
+
+    private Optional<String> given(List<String> options) {
+        ParseResult parsed = spec.commandLine().getParseResult();
+        return options.stream().filter(parsed::hasMatchedOption).findFirst();
+    }
+
+    private void requirePresent(String other, List<String> options) {
+        given(options).ifPresent(option -> {
+            throw OperatorException.usage("simulate: " + option + " needs " + other);
+        });
+    }
+
+    private void requireAbsent(String other, String why, List<String> options) {
+        given(options).ifPresent(option -> {
+            throw OperatorException.usage(
+                    "simulate: " + option + " contradicts " + other + ", which " + why + ": leave one of them out");
+        });
+    }
+
+    private long checkedRounds() {
+        long count = rounds();
+        if (count < 1 || count > MAX_MIX_ROUNDS) {
+            throw OperatorException.usage(
+                    "simulate: --rounds " + count + ": give a number from 1 to " + MAX_MIX_ROUNDS);
+        }
+        stopAfter.filter(last -> last < 1 || last > count).ifPresent(last -> {
+            throw OperatorException.usage(
+                    "simulate: --stop-after " + last + ": give a number from 1 to --rounds, " + count);
+        });
+        return count;
+    }
+
+    private long rounds() {
+        return rounds.orElse(mix ? MIX_ROUNDS : ROUNDS);
+    }
+
+    /** The scenario that the options describe. */
+    Scenario scenario() {
+        try {
+            if (mix) {
+                Scenario whole = RandomMix.of(seed, checkedRounds());
+                TreeSet<Integer> parts = new TreeSet<>(without);
+                if (!parts.isEmpty() && (parts.first() < 0 || parts.last() >= whole.parts())) {
+                    throw new ScenarioException("--without: the parts of this mix are 0 to " + (whole.parts() - 1));
+                }
+                return whole.without(parts)
+                        .withViews(stopAfter.orElse(whole.views()))
+                        .withScheme(scheme);
+            }
+            return new SimulateOptions(
+                            nodes.orElse(NODES),
+                            faulty.orElse(0),
+                            seed,
+                            rounds(),
+                            powers,
+                            byzantine,
+                            Delays.parse(delay.orElse(DELAY)),
+                            loss.orElse(0.0),
+                            duplication.orElse(0.0),
+                            partition,
+                            crashes.orElse(0))
+                    .scenario()
+                    .withScheme(scheme);
+        } catch (ScenarioException e) {
+            throw OperatorException.usage("simulate: " + e.getMessage());
+        }
+    }
+
+    private List<String> replayOptions() {
+        List<String> options =
+                new ArrayList<>(List.of("--seed", Long.toString(seed), "--rounds", Long.toString(rounds())));
+        if (!scheme.equals(ChainSettings.SIMULATED)) {
+            options.addAll(List.of("--scheme", scheme));
+        }
+        if (mix) {
+            options.add("--mix");
+            stopAfter.ifPresent(count -> options.addAll(List.of("--stop-after", Long.toString(count))));
+            without.forEach(part -> options.addAll(List.of("--without", Integer.toString(part))));
+            return options;
+        }
+        options.addAll(List.of("--nodes", Integer.toString(nodes.orElse(NODES))));
+        options.addAll(List.of("--faulty", Integer.toString(faulty.orElse(0))));
+        // The options are later split at spaces.
+        byzantine.forEach(kind -> options.addAll(List.of("--byzantine", kind.replaceAll("\\s+", ""))));
+        powers.forEach(power -> options.addAll(List.of("--powers", Long.toString(power))));
+        options.addAll(List.of("--delay", delay.orElse(DELAY).replace(" ", "")));
+        options.addAll(List.of("--loss", Double.toString(loss.orElse(0.0))));
+        options.addAll(List.of("--duplication", Double.toString(duplication.orElse(0.0))));
+        options.addAll(List.of("--crashes", Integer.toString(crashes.orElse(0))));
+        partition.ifPresent(span -> options.addAll(List.of("--partition", span)));
+        return options;
+    }
+}

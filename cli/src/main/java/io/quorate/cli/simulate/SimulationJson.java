@@ -1,0 +1,108 @@
+package io.quorate.cli.simulate;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.cli.terminal.CliJson;
+import io.quorate.protocol.types.VotingPower;
+import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.report.RoundSummary;
+import io.quorate.simulator.report.RoundSummary.Ballot;
+import io.quorate.simulator.report.RoundSummary.Result;
+import io.quorate.simulator.report.RoundSummary.Suspect;
+import io.quorate.simulator.scenario.ByzantineValidator;
+import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.Scenario;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats the result of a simulation as JSON. */
+final class SimulationJson {
+    private SimulationJson() {}
+
+    static ObjectNode report(
+            Scenario scenario, List<RoundSummary> lessons, RunResult runResult, List<Suspect> suspects) {
+        ObjectNode report = Json.object();
+        report.set("configuration", configuration(scenario));
+        ArrayNode rounds = report.putArray("rounds");
+        lessons.forEach(roundSummary -> rounds.add(round(roundSummary)));
+        report.set("outcome", outcome(runResult));
+        report.set("detected", CliJson.mapper().valueToTree(suspects));
+        return report;
+    }
+
+    private static ObjectNode configuration(Scenario scenario) {
+        VotingPower total = new VotingPower(scenario.totalPower());
+        ObjectNode node = Json.object();
+        node.put("nodes", scenario.nodes());
+        node.set("powers", CliJson.mapper().valueToTree(scenario.powers()));
+        ArrayNode liars = node.putArray("faulty");
+        for (ByzantineValidator byzantineValidator : scenario.faulty()) {
+            ObjectNode liar = liars.addObject().put("node", byzantineValidator.node());
+            ArrayNode kinds = liar.putArray("kinds");
+            byzantineValidator.characters().stream().map(CharacterKind::label).forEach(kinds::add);
+        }
+        node.put("quorum", total.leastQuorum().units());
+        node.put("toleratedPower", total.toleratedByzantine().units());
+        node.put("tolerable", scenario.isTolerable());
+        node.put("seed", scenario.seed());
+        return node;
+    }
+
+    private static ObjectNode round(RoundSummary roundSummary) {
+        ObjectNode node = Json.object();
+        node.put("number", roundSummary.number())
+                .put("epoch", roundSummary.epoch())
+                .put("view", roundSummary.view());
+        node.put("leader", roundSummary.leader());
+        node.set("proposals", CliJson.mapper().valueToTree(roundSummary.proposals()));
+        ArrayNode votes = node.putArray("votes");
+        for (Ballot ballot : roundSummary.ballots()) {
+            votes.addObject()
+                    .put("node", ballot.node())
+                    .put("faulty", ballot.faulty())
+                    .put("yes", ballot.yes())
+                    .put("skip", ballot.skip());
+        }
+        Result result = roundSummary.result();
+        if (result instanceof Result.Decided decided) {
+            node.put("result", "decided").put("value", decided.value());
+            node.put("votesFor", decided.votes()).put("powerFor", decided.power());
+            node.put("messageDelays", decided.delays()).put("micros", decided.micros());
+        } else if (result instanceof Result.DecidedLater later) {
+            node.put("result", "decided later").put("value", later.value());
+            node.put("votesFor", later.votes()).put("powerFor", later.power());
+        } else if (result instanceof Result.Skipped skipped) {
+            node.put("result", "skipped");
+            node.put("votesFor", skipped.votes()).put("powerFor", skipped.power());
+        } else {
+            node.put("result", "open");
+        }
+        node.set("detected", CliJson.mapper().valueToTree(roundSummary.detected()));
+        return node;
+    }
+
+    static ObjectNode outcome(RunResult runResult) {
+        ObjectNode node = Json.object();
+        node.put("good", runResult.isGood());
+        runResult
+                .violation()
+                .ifPresent(violation -> node.putObject("violation")
+                        .put("invariant", violation.invariant().name())
+                        .put("safety", violation.invariant().isSafety())
+                        .put("message", violation.getMessage()));
+        node.put("views", runResult.views()).put("viewsAfterHeal", runResult.viewsAfterHeal());
+        node.put("height", runResult.height()).put("heightAtHeal", runResult.heightAtHeal());
+        node.put("transactions", runResult.transactions()).put("messages", runResult.messages());
+        node.put("crashes", runResult.crashes()).put("virtualMicros", runResult.virtualMicros());
+        node.set("accused", CliJson.mapper().valueToTree(runResult.accused()));
+        node.set("punished", CliJson.mapper().valueToTree(runResult.punished()));
+        runResult
+                .forensics()
+                .ifPresent(report -> node.putObject("forensics")
+                        .put("forked", !report.forks().isEmpty())
+                        .put("namesAThird", report.namesAThird()));
+        node.put("fingerprint", String.format(Locale.ROOT, "%016x", runResult.fingerprint()));
+        return node;
+    }
+}

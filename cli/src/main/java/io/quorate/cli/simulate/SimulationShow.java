@@ -1,0 +1,109 @@
+package io.quorate.cli.simulate;
+
+import io.quorate.cli.terminal.CliJson;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.FileErrors;
+import io.quorate.simulator.Simulation;
+import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.report.Narrator;
+import io.quorate.simulator.report.RoundSummary;
+import io.quorate.simulator.report.RoundSummaryText;
+import io.quorate.simulator.report.RunNarration;
+import io.quorate.simulator.report.ScenarioText;
+import io.quorate.simulator.report.SpaceTimeDiagram;
+import io.quorate.simulator.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs one simulation and shows it: as text, JSON, a trace file or a picture.
+ *
+ * @param rounds maximum number of rounds to print; 0 for a random mix, whose parts are printed instead
+ */
+record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style style) {
+    private static final int DEFAULT_WIDTH = 100;
+    private static final long SLOW_MILLIS = 25;
+    private static final int MANY_NODES_OR_ROUNDS = 100;
+    private static final long LONG_MILLIS = 60_000;
+
+    /**
+     * Output style.
+     *
+     * @param live whether to slow the output down so that people can follow it
+     * @param json whether to print only JSON at the end
+     */
+    record Style(boolean live, boolean json) {}
+
+    /** Runs the simulation and returns the exit status. */
+    int run(Optional<Path> trace, Optional<Path> html, List<String> options) {
+        if (trace.isEmpty()) {
+            return run(html, List.of());
+        }
+        try (TraceFile file = new TraceFile(trace.get(), options)) {
+            return run(html, List.of(file.observer()));
+        }
+    }
+
+    private int run(Optional<Path> html, List<RunObserver> others) {
+        RoundSummaryText text = new RoundSummaryText(scenario, width(), terminal.colour());
+        List<RoundSummary> lessons = new ArrayList<>();
+        if (!style.json()) {
+            text.head().forEach(terminal::print);
+            if (rounds == 0) {
+                ScenarioText.parts(scenario, width()).forEach(terminal::print);
+            }
+        }
+        RunNarration runNarration = new RunNarration(scenario, text, rounds, this::show);
+        Narrator narrator = new Narrator(scenario, rounds, style.json() ? lessons::add : runNarration::round);
+        List<RunObserver> all = new ArrayList<>(others);
+        all.add(narrator);
+        if (!style.json()) {
+            all.add(runNarration);
+        }
+        if (isSilent()) {
+            all.add(new SimulationProgress(System::nanoTime, terminal.err()::println));
+        }
+        Optional<SpaceTimeDiagram> picture = html.map(path -> new SpaceTimeDiagram(scenario));
+        picture.ifPresent(all::add);
+        RunResult runResult = Simulation.run(scenario, all);
+        narrator.finish();
+        runNarration.finish();
+        picture.ifPresent(drawn -> FileErrors.explain(
+                "cannot write to " + html.orElseThrow(), () -> Files.writeString(html.orElseThrow(), drawn.html())));
+        if (style.json()) {
+            terminal.print(CliJson.pretty(SimulationJson.report(scenario, lessons, runResult, narrator.suspects())));
+        } else {
+            text.foot(runResult, narrator.suspects()).forEach(terminal::print);
+        }
+        return runResult.isGood() ? 0 : 1;
+    }
+
+    private boolean isSilent() {
+        return rounds == 0
+                || scenario.nodes() > MANY_NODES_OR_ROUNDS
+                || scenario.leastMillis() > LONG_MILLIS
+                || (style.json() && rounds > MANY_NODES_OR_ROUNDS);
+    }
+
+    private void show(String line) {
+        terminal.print(line);
+        if (style.live()) {
+            terminal.out().flush();
+            try {
+                TimeUnit.MILLISECONDS.sleep(SLOW_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private int width() {
+        String columns = terminal.environment().getOrDefault("COLUMNS", "");
+        return columns.matches("\\d{1,4}") ? Integer.parseInt(columns) : DEFAULT_WIDTH;
+    }
+}

@@ -1,0 +1,160 @@
+package io.quorate.cli.status;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
+import io.quorate.api.rpc.NodeAnswers.Peer;
+import io.quorate.api.rpc.NodeAnswers.Peers;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Shows a node on one screen. Of each validator it tells whether it is connected, and whether it votes.
+ *
+ * @param url the node's address
+ * @param all the answers of the RPC methods that {@link StatusCommand} calls
+ */
+record StatusText(String url, Answers all) {
+    /** A peer sends something every 5 s (network.md, Defence). */
+    private static final long SILENT_MILLIS = 10_000;
+
+    record Answers(
+            @Doc("of consensus.state") ConsensusReport consensus,
+            @Doc("of consensus.health") Health health,
+            @Doc("of consensus.validators") Validators validators,
+            @Doc("of net.peers") Peers network,
+            @Doc("if the state can be read") Optional<Totals> summary) {}
+
+    List<String> lines() {
+        ConsensusReport state = all.consensus();
+        List<String> lines = new ArrayList<>();
+        lines.add("node        " + self(state, all.health()) + signing() + " at " + url);
+        all.summary()
+                .ifPresent(summary -> lines.add("chain       " + summary.chain() + ", id "
+                        + shortened(summary.chainId().toString())));
+        lines.add("height      " + state.finalizedHeight() + " final"
+                + (state.syncTarget().isPresent()
+                        ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
+                                + state.syncTarget().orElseThrow()
+                        : ""));
+        lines.add("consensus   epoch " + state.epoch() + ", view "
+                + state.view() + ", led by " + state.leader().label() + ", waits for "
+                + state.waitingFor());
+        if (all.health().reason().isPresent()) {
+            lines.add("problem     " + all.health().reason().orElseThrow());
+        }
+        lines.add("mempool     " + state.pendingTransactions() + " transactions, " + state.pendingBytes() + " bytes");
+        lines.add(all.summary()
+                .map(summary -> "ledger      " + summary.instances() + " instances, "
+                        + summary.decided() + " of "
+                        + summary.decisions()
+                        + " decisions decided, " + summary.keys() + " keys")
+                .orElse("ledger      cannot be read now: see quorate diagnose"));
+        addValidators(lines);
+        addPeers(lines);
+        return lines;
+    }
+
+    /** What a node is in the validator set: a validator has an index, and may have no name. */
+    static String self(ConsensusReport state, Health health) {
+        return switch (signing(health)) {
+            case STOPPED -> "a stopped node";
+            case WRONG_KEY -> "a validator without its key (see quorate diagnose)";
+            default -> state.self().isPresent() ? state.self().orElseThrow().label() : "follows only";
+        };
+    }
+
+    private static NodeSigning signing(Health health) {
+        return NodeSigning.valueOf(health.signing());
+    }
+
+    private String signing() {
+        NodeSigning signing = signing(all.health());
+        return switch (signing) {
+            case NO_VALIDATOR, WRONG_KEY, STOPPED -> "";
+            default -> ", which " + signing.text() + ",";
+        };
+    }
+
+    /** Whether a peer's connection is most likely broken, though it is not closed yet. */
+    static boolean isSilent(Peer peer) {
+        return peer.silentMillis() >= SILENT_MILLIS;
+    }
+
+    private void addValidators(List<String> lines) {
+        Validators set = all.validators();
+        lines.add("validators  power " + set.totalPower() + ", a quorum is "
+                + set.quorumPower() + ", lies tolerated up to "
+                + set.toleratedPower());
+        set.validators()
+                .forEach(each -> lines.add(String.format(
+                        Locale.ROOT, "  %-10s power %-6s %s", each.member().label(), each.power(), activity(each))));
+    }
+
+    private boolean is(Progress progress) {
+        return all.health().progress().equals(progress.name());
+    }
+
+    /** Whether a validator is connected, and whether it votes. */
+    private String activity(ValidatorLine validator) {
+        // The votes that a node gets while it is behind are old ones.
+        if (is(Progress.STOPPED)
+                || is(Progress.DISK_STALLED)
+                || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
+            return "this node cannot tell what it does now";
+        }
+        Health health = all.health();
+        if (health.wrongKey().contains(validator.member())) {
+            return "runs, but not with the key that the chain names for it";
+        }
+        if (health.notConnected().contains(validator.member())) {
+            return "nothing comes from a node with its key";
+        }
+        Optional<SilentValidator> silent = health.notVoting().stream()
+                .filter(one -> one.member().equals(validator.member()))
+                .findFirst();
+        if (silent.isPresent()) {
+            return "connected, but has not voted for " + seconds(silent.get().silentMillis());
+        }
+        return validator
+                .lastVote()
+                .map(vote -> "votes: " + vote.kind().verb() + " in view " + vote.view() + ", "
+                        + seconds(vote.agoMillis()) + " ago")
+                .orElse("connected, but this node has heard no vote of it in this epoch yet");
+    }
+
+    private void addPeers(List<String> lines) {
+        List<Peer> peers = all.network().peers();
+        lines.add("peers       " + peers.size());
+        peers.forEach(peer -> lines.add(String.format(
+                Locale.ROOT,
+                "  %-10s %-8s height %-8s %s%s",
+                peer.validator().orElse("-"),
+                peer.direction(),
+                peer.finalizedHeight(),
+                peer.address(),
+                silence(peer))));
+    }
+
+    /** A remark on a silent peer, to follow its address; empty for other peers. */
+    static String silence(Peer peer) {
+        return isSilent(peer) ? ", last heard " + seconds(peer.silentMillis()) + " ago" : "";
+    }
+
+    private static String seconds(long millis) {
+        return millis / 1_000 + " s";
+    }
+
+    private static String shortened(String hash) {
+        return hash.length() <= 16 ? hash : hash.substring(0, 16) + "...";
+    }
+}

@@ -1,0 +1,205 @@
+package io.quorate.cli.store;
+
+import io.quorate.api.text.Nearest;
+import io.quorate.cli.genesis.GenesisCommand;
+import io.quorate.cli.genesis.MemberOptions;
+import io.quorate.cli.options.BasePathOption;
+import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.ModuleOption;
+import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.Chains;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.snapshot.ChainRestart;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.sync.SnapshotVerifier;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.snapshot.StoreRestorer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate restart}: chain-restart.md, More than a third is lost for good. */
+@Command(
+        name = "restart",
+        header = "Restart a chain that has lost its quorum for good.",
+        synopsisSubcommandLabel = "COMMAND",
+        description =
+                "%nMakes a new chain with other validators from the last final state of the old one. This is the last"
+                        + " resort: read docs/chain-restart.md first.%n",
+        footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
+public record RestartCommand(Terminal terminal) {
+    static final String PLAN =
+            "  quorate restart plan --old-chain old.json --in last.snapshot --keep a,b --out new.json";
+    static final String APPLY =
+            "  quorate restart apply --old-chain old.json --in last.snapshot --chain new.json --base-path NEW";
+
+    /** The options that name the old chain and its last state. */
+    static final class Source {
+        @Option(names = "--old-chain", required = true, paramLabel = "FILE", description = "The old genesis file.")
+        private String chain = "";
+
+        @Option(
+                names = "--in",
+                required = true,
+                paramLabel = "FILE",
+                description = "The last state of the old chain: see quorate snapshot export.")
+        private Path file = Path.of("");
+
+        @Mixin
+        private final SnapshotTrustOptions trust = new SnapshotTrustOptions();
+
+        @Mixin
+        private final ModuleOption modules = new ModuleOption();
+
+        SnapshotVerifier verifier() {
+            return trust.verifier(Chains.load(chain));
+        }
+
+        ChainRestart open(SnapshotVerifier verifier, Path scratch) {
+            try {
+                return FileErrors.explain(
+                        "cannot read " + file,
+                        () -> ChainRestart.from(file, modules.load(verifier.genesis()), verifier, scratch));
+            } catch (IllegalArgumentException e) {
+                throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    @Command(
+            name = "plan",
+            header = "Write the genesis file of the new chain. No node is changed.",
+            description = "%nAll who give the same block and the same validators get the same file.%n",
+            sortOptions = false,
+            footer = {"", "Example:", PLAN})
+    int plan(
+            @Mixin Source source,
+            @Option(
+                            names = "--keep",
+                            paramLabel = "NAME[,NAME...]",
+                            description = "Old validators that stay, with their keys and stake.")
+                    Optional<String> kept,
+            @Mixin MemberOptions added,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+                    Path out) {
+        if (kept.isEmpty() && added.members().isEmpty()) {
+            throw OperatorException.usage("restart plan: a chain needs validators: give --keep or --validator");
+        }
+        List<Genesis.Member> members = new ArrayList<>(added.members());
+        SnapshotVerifier verifier = source.verifier();
+        // Beside the result, since the system's temporary directory may be too small for a state.
+        Path scratch = FileErrors.explain(
+                "cannot write " + out,
+                () -> Files.createTempDirectory(out.toAbsolutePath().resolveSibling(""), "restarting-"));
+        try (ChainRestart restart = source.open(verifier, scratch)) {
+            List<Genesis.Member> old = restart.validators();
+            kept.stream()
+                    .flatMap(names -> Stream.of(names.split(",", -1)))
+                    .forEach(name -> members.add(named(old, name)));
+            byte[] bytes = restart.plan(members);
+            FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
+            show(GenesisFile.parse(bytes, out.toString()), old);
+            showTrust(verifier);
+            terminal.print("wrote " + out + ": compare the chain id with the other operators");
+            return 0;
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        } finally {
+            SnapshotCommand.delete(scratch);
+        }
+    }
+
+    private static Genesis.Member named(List<Genesis.Member> old, String name) {
+        List<Genesis.Member> found =
+                old.stream().filter(member -> member.name().equals(name)).toList();
+        if (found.size() > 1) {
+            throw OperatorException.usage(
+                    "--keep " + name + ": several validators have this name; give the keys with --validator");
+        }
+        return found.stream()
+                .findFirst()
+                .orElseThrow(() -> OperatorException.usage("--keep " + name
+                        + ": there is no such validator, or it is jailed; "
+                        + Nearest.hint(
+                                name, old.stream().map(Genesis.Member::name).toList())));
+    }
+
+    @Command(
+            name = "apply",
+            header = "Fill a new base path with the first state of the new chain.",
+            description =
+                    "%nChecks that the new genesis has the certified state and the rules of the old chain. After an"
+                            + " interruption, run it again.%n",
+            sortOptions = false,
+            footer = {"", "Example:", APPLY})
+    int apply(@Mixin Source source, @Mixin ChainOption chain, @Mixin BasePathOption base) {
+        Genesis genesis = chain.genesis();
+        if (genesis.restart().isEmpty()) {
+            throw OperatorException.usage(
+                    "--chain names no restarted chain: give the file that quorate restart plan wrote");
+        }
+        SnapshotVerifier verifier = source.verifier();
+        try {
+            fill(base.path(), genesis, source, verifier);
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+        showTrust(verifier);
+        terminal.print(base.path() + " has the first state of the new chain");
+        return 0;
+    }
+
+    private void fill(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
+        try (BasePath target = BasePath.lock(path)) {
+            if (!StoreRestorer.isPossible(target)) {
+                throw OperatorException.failure(
+                        path
+                                + " has blocks already: start the node if they are of the new chain, or choose another --base-path");
+            }
+            FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
+            Path scratch = target.root().resolve("restarting");
+            SnapshotCommand.delete(scratch);
+            try (ChainRestart restart = source.open(verifier, scratch)) {
+                restart.apply(genesis, target);
+                show(genesis, restart.validators());
+            } catch (IOException e) {
+                throw OperatorException.failure("cannot write " + target.database() + ": " + FileErrors.reason(e), e);
+            } finally {
+                SnapshotCommand.delete(scratch);
+            }
+        }
+    }
+
+    private void showTrust(SnapshotVerifier verifier) {
+        terminal.print("the snapshot is verified " + TrustedOption.from(verifier.start()));
+        TrustedOption.note(verifier.start(), terminal);
+    }
+
+    private void show(Genesis genesis, List<Genesis.Member> old) {
+        terminal.print(GenesisCommand.line(genesis.restart().orElseThrow()));
+        for (Genesis.Member member : genesis.members()) {
+            show(old.contains(member) ? "stays" : "new", member);
+        }
+        old.stream().filter(member -> !genesis.members().contains(member)).forEach(member -> show("left out", member));
+        terminal.print("chain id    " + genesis.chain());
+    }
+
+    private void show(String change, Genesis.Member member) {
+        terminal.printf(
+                "%-11s %-12s stake %-8s key %s account %s",
+                change, member.name(), member.stake(), member.consensusKey().address(), member.accountKey());
+    }
+}

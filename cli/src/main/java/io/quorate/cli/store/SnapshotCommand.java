@@ -1,0 +1,224 @@
+package io.quorate.cli.store;
+
+import io.quorate.api.module.LoadedChain;
+import io.quorate.cli.options.BasePathOption;
+import io.quorate.cli.options.ChainOption;
+import io.quorate.cli.options.ModuleOption;
+import io.quorate.cli.options.TrustedOption;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.snapshot.SnapshotFile;
+import io.quorate.node.snapshot.Stores;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.sync.SnapshotVerifier;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.rocks.RocksLimits;
+import io.quorate.storage.snapshot.Snapshots;
+import io.quorate.storage.snapshot.StoreRestorer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate snapshot}: snapshots on disk, and as files that other nodes start from. */
+@Command(
+        name = "snapshot",
+        header = "List, export, import or verify snapshots of the state.",
+        synopsisSubcommandLabel = "COMMAND",
+        description = {
+            "",
+            "A node makes snapshots by itself, in snapshots/ below its base path. Export one to start another node from it.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  quorate snapshot list --base-path DIR",
+            "  quorate snapshot export --base-path DIR --chain mine.json --out state.snapshot",
+            "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot",
+            "  quorate snapshot verify --chain mine.json --in state.snapshot"
+        })
+public record SnapshotCommand(Terminal terminal) {
+    @Command(
+            name = "list",
+            header = "List the snapshots of a node, the oldest first.",
+            footer = {"", "Example:", "  quorate snapshot list --base-path DIR"})
+    int list(@Mixin BasePathOption base) {
+        Path path = base.existing();
+        List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
+        for (Path snapshot : known) {
+            terminal.print("height " + snapshot.getFileName() + "  made "
+                    + FileErrors.explain("cannot read " + snapshot, () -> Files.getLastModifiedTime(snapshot))
+                            .toInstant()
+                            .truncatedTo(ChronoUnit.SECONDS)
+                    + "  " + snapshot);
+        }
+        if (known.isEmpty()) {
+            terminal.print("none made here yet: a node makes one every --snapshot-interval heights");
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "export",
+            header = "Write a snapshot to a file that another node can start from.",
+            description = {
+                "",
+                "While the node runs, this is its newest snapshot; once it has stopped, its present state.",
+                ""
+            },
+            footer = {"", "Example:", "  quorate snapshot export --base-path DIR --chain mine.json --out state.snapshot"
+            })
+    int export(
+            @Mixin BasePathOption base,
+            @Mixin ChainOption chain,
+            @Mixin TrustedOption trusted,
+            @Option(names = "--height", paramLabel = "N", description = "Another snapshot: see quorate snapshot list.")
+                    Optional<Long> height,
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+                    Path file) {
+        Path path = base.existing();
+        Genesis genesis = chain.genesis();
+        if (Files.exists(file)) {
+            throw OperatorException.failure("cannot write " + file + ": it exists already");
+        }
+        try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
+                RocksBlockStore store = Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
+            trusted.pin().ifPresent(pin -> TrustedOption.requireIn(store, source.root(), pin));
+            BlockHeader header =
+                    FileErrors.explain("cannot write " + file, () -> write(store, genesis, trusted.pin(), file));
+            terminal.print("wrote the state of block " + header.height() + " (" + header.id() + ") to " + file);
+            return 0;
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Leaves no incomplete file. */
+    private static BlockHeader write(RocksBlockStore store, Genesis genesis, Optional<Pin> trusted, Path file)
+            throws IOException {
+        boolean written = false;
+        try {
+            BlockHeader header = SnapshotFile.write(store, genesis, trusted, file);
+            written = true;
+            return header;
+        } finally {
+            if (!written) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    private static BasePath open(Path path, long height) {
+        List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
+        return known.stream()
+                .filter(snapshot -> snapshot.endsWith(Long.toString(height)))
+                .findFirst()
+                .map(BasePath::openReadOnly)
+                .orElseThrow(() -> OperatorException.failure("there is no snapshot of height " + height
+                        + ": see quorate snapshot list --base-path " + path));
+    }
+
+    /** The base path itself, or its newest snapshot if a node uses it. */
+    private static BasePath newest(Path path) {
+        try {
+            return BasePath.openReadOnly(path);
+        } catch (StorageException inUse) {
+            List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
+            if (known.isEmpty()) {
+                throw new StorageException(
+                        inUse.getMessage() + "; or wait for its first snapshot, which can be exported meanwhile",
+                        inUse);
+            }
+            return BasePath.openReadOnly(known.get(known.size() - 1));
+        }
+    }
+
+    @Command(
+            name = "import",
+            header = "Fill a new node's base path from a file, after verifying it.",
+            footer = {"", "Example:", "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot"
+            })
+    int importFile(
+            @Mixin BasePathOption base,
+            @Mixin ChainOption chain,
+            @Mixin SnapshotTrustOptions trust,
+            @Mixin ModuleOption modules,
+            @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
+                    Path file) {
+        SnapshotVerifier verifier = trust.verifier(chain.genesis());
+        BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, base.path());
+        terminal.print(base.path() + " begins with the state of block " + header.height() + " (" + header.id()
+                + "), verified " + TrustedOption.from(verifier.start())
+                + "; start a node there, and it fetches the later blocks");
+        TrustedOption.note(verifier.start(), terminal);
+        return 0;
+    }
+
+    @Command(
+            name = "verify",
+            header = "Check that a file holds the whole state of a final block.",
+            description = {"", "This writes the state to a temporary directory, which is deleted at the end.", ""},
+            footer = {"", "Example:", "  quorate snapshot verify --chain mine.json --in state.snapshot"})
+    int verify(
+            @Mixin ChainOption chain,
+            @Mixin SnapshotTrustOptions trust,
+            @Mixin ModuleOption modules,
+            @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
+                    Path file) {
+        Genesis genesis = chain.genesis();
+        SnapshotVerifier verifier = trust.verifier(genesis);
+        Path temporary =
+                FileErrors.explain("cannot make a temporary directory", () -> Files.createTempDirectory("quorate-"));
+        try {
+            BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary);
+            terminal.print("valid: the whole state of block " + header.height() + " (" + header.id() + ") of chain "
+                    + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
+            TrustedOption.note(verifier.start(), terminal);
+            return 0;
+        } finally {
+            delete(temporary);
+        }
+    }
+
+    private static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, Path path) {
+        try (BasePath base = BasePath.lock(path)) {
+            if (!StoreRestorer.isPossible(base)) {
+                throw OperatorException.failure(path + " has blocks already: choose another --base-path");
+            }
+            FileSigningJournal.verify(base, verifier.genesis().chain());
+            return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, chain, verifier, base));
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+        }
+    }
+
+    /** Deletes a directory with its content, if it exists. */
+    static void delete(Path directory) {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            files.sorted(Comparator.reverseOrder())
+                    .forEach(file -> file.toFile().delete());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.cli.terminal;
+
+import io.quorate.crypto.file.SmallFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Input and output of a command.
+ *
+ * @param in standard input
+ * @param out for results
+ * @param err for messages
+ * @param environment all environment variables
+ * @param interactive whether {@code out} is a terminal, which allows colours and redrawing
+ */
+public record Terminal(
+        InputStream in, PrintStream out, PrintStream err, Map<String, String> environment, boolean interactive) {
+    /** The process's own streams, in UTF-8 whatever the locale. */
+    public static Terminal system() {
+        return new Terminal(System.in, utf8(System.out), utf8(System.err), System.getenv(), isTerminal());
+    }
+
+    private static PrintStream utf8(PrintStream stream) {
+        return new PrintStream(stream, true, StandardCharsets.UTF_8);
+    }
+
+    private static boolean isTerminal() {
+        try {
+            String device = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
+            return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty") || device.equals("/dev/console");
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    /** Reads a file of at most {@code limit} bytes; {@code -} is standard input. */
+    public byte[] read(String file, int limit) throws IOException {
+        return file.equals("-") ? SmallFile.read(in, "standard input", limit) : SmallFile.read(Path.of(file), limit);
+    }
+
+    public void print(String line) {
+        out.println(line);
+    }
+
+    public void printf(String format, Object... values) {
+        print(String.format(Locale.ROOT, format, values));
+    }
+
+    /**
+     * Prints a line with text from others. Replaces control characters, so that the text cannot steer the terminal or
+     * fake another line.
+     */
+    public void show(String line) {
+        print(line.replaceAll("\\p{C}", "?"));
+    }
+
+    public boolean colour() {
+        return interactive
+                && !environment.containsKey("NO_COLOR")
+                && !"dumb".equals(environment.getOrDefault("TERM", "dumb"));
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The standard streams of a command, and output as text, as JSON or as a screen that is redrawn.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.cli.terminal;

@@ -1,0 +1,238 @@
+package io.quorate.cli.transactions;
+
+import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.receipt.ResultJson;
+import io.quorate.api.rpc.AsOf;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.staking.StakingFailures;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.About;
+import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcErrorException;
+import io.quorate.client.Submission;
+import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.Ledger;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Signs transactions locally with an account's key and submits them through a node. The node never sees the key. */
+public record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<ReceiptTrust> verifier) {
+    private static final Duration LIFETIME = Duration.ofMinutes(2);
+    private static final Duration WAIT = Duration.ofSeconds(10);
+
+    /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
+    public AccountClient(RpcClient client, Signer account) throws InterruptedException {
+        this(client, account, client.typed("system.get_state", QuorateClient::chain), Optional.empty());
+    }
+
+    /** Creates a client for a known chain. Accepts only results that are proven by receipts. */
+    static AccountClient of(RpcClient client, Signer account, ReceiptTrust trust) throws InterruptedException {
+        if (trust.trusted().isPresent()) {
+            // Any receipt shows whether the node can prove from that block, before a transaction is sent.
+            var unused = client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any"), "its state"));
+        }
+        return new AccountClient(client, account, trust.genesis().chain(), Optional.of(trust));
+    }
+
+    /**
+     * The newest final state of a decision with a secret ballot. With a known genesis, the state is proven; otherwise
+     * the node is trusted.
+     *
+     * @throws OperatorException if there is no such decision, its ballot is open, or the node's proof is refused
+     */
+    public SecretBallot ballot(String topic) throws InterruptedException {
+        if (verifier.isEmpty()) {
+            return SecretBallot.ask(client, topic);
+        }
+        return SecretBallot.of(topic, proven(verifier.get(), topic));
+    }
+
+    private Outcome.Proven proven(ReceiptTrust trust, String topic) throws InterruptedException {
+        return client.typed(
+                "chain.receipt",
+                node -> trust.prove(node, new About.Decision(topic), "the decision " + Quoted.of(topic)));
+    }
+
+    /**
+     * The output of a command that changed a decision: the transaction, and the decision's state after it. With a known
+     * genesis, the state is proven and lists no votes; otherwise the node is trusted.
+     *
+     * @throws OperatorException if the node's proof is refused, or older than the change
+     */
+    public Changed answer(String topic, Done done) throws InterruptedException {
+        if (verifier.isEmpty()) {
+            State state = client.call("system.get_state", Json.object().put("decision", topic), State.class);
+            return new Changed(RpcClient.required(state.decision()), done.height(), done.id(), state.asOf());
+        }
+        Outcome.Proven proven = proven(verifier.get(), topic);
+        if (done.height().isAfter(proven.under().height())) {
+            throw OperatorException.failure("the transaction is final in block " + done.height()
+                    + ", and the node proves the decision " + Quoted.of(topic) + " only as of block "
+                    + proven.under().height());
+        }
+        Decision decision = SecretBallot.decision(topic, proven.claim());
+        BlockHeader block = proven.under();
+        return new Changed(
+                DecisionJson.record(decision, block.time()),
+                done.height(),
+                done.id(),
+                new AsOf(block.height(), block.time(), false));
+    }
+
+    /** A final, successful transaction. */
+    public record Done(TransactionId id, Height height, TransactionResult.Ok receipt) {
+        /**
+         * The result of the transaction's only operation.
+         *
+         * @throws OperatorException if the result has another type
+         */
+        public <R extends Result> R result(Class<R> kind) {
+            List<byte[]> results = receipt.results();
+            return Optional.of(results)
+                    .filter(all -> all.size() == 1)
+                    .flatMap(all -> Done.read(all.get(0)))
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .orElseThrow(() -> OperatorException.failure(
+                            "what is said to be the result of transaction " + id + " is no result of what was sent"));
+        }
+
+        /** Decodes a result; empty if this version does not know its type. */
+        static Optional<Result> read(byte[] bytes) {
+            try {
+                return Optional.of(Ledger.result(bytes));
+            } catch (IllegalArgumentException e) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /**
+     * Executes operations in one transaction, all or none, and waits until that is final.
+     *
+     * @throws OperatorException if the transaction fails or is not final in time
+     */
+    public Done perform(Operation... operations) throws InterruptedException {
+        return perform(Ledger.SCHEMAS, operations);
+    }
+
+    /** The schemas of the modules: from genesis if it is known, otherwise as the node reports them. */
+    ModuleSchemas schemas() throws InterruptedException {
+        return verifier.isPresent()
+                ? GenesisFormat.schemas(verifier.get().genesis())
+                : client.typed("module.list", QuorateClient::schemas);
+    }
+
+    /** Like {@link #perform(Operation...)}, for operations of any of these modules. */
+    Done perform(ModuleSchemas schemas, Operation... operations) throws InterruptedException {
+        return client.typed("tx.submit", node -> {
+            TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(LIFETIME));
+            List.of(operations).forEach(builder::add);
+            Transaction transaction = builder.sign(account);
+            Submission.Final answer = finalized(node, transaction);
+            Height height = answer.height();
+            TransactionResult receipt = answer.receipt();
+            if (verifier.isPresent()) {
+                Outcome.Proven proven = execution(node, verifier.get(), transaction);
+                height = proven.under().height();
+                receipt = ((Receipt.Execution) proven.claim()).receipt();
+            }
+            if (receipt instanceof TransactionResult.Failed failed) {
+                throw OperatorException.failure(failed.code() + ": " + schemas.message(failed)
+                        + advice(failed.code(), account.publicKey(), List.of(operations)));
+            }
+            return new Done(transaction.id(), height, (TransactionResult.Ok) receipt);
+        });
+    }
+
+    /** @throws OperatorException if no node reports the transaction's result; it says how to learn the status later */
+    private Submission.Final finalized(QuorateClient node, Transaction transaction)
+            throws RpcErrorException, InterruptedException {
+        try {
+            Submission status = node.submit(transaction, WAIT);
+            if (status instanceof Submission.Final answer) {
+                return answer;
+            }
+            throw OperatorException.failure(
+                    TxCommand.describe(status) + "; see quorate diagnose, and " + statusCommand(transaction));
+        } catch (RpcErrorException e) {
+            if (e.mayHaveTakenEffect()) {
+                throw inDoubt("tx.submit: " + RpcClient.describe(e), transaction, e);
+            }
+            throw e;
+        } catch (IOException e) {
+            throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
+        }
+    }
+
+    /** Proves the result of a transaction that the node has reported as final. */
+    private Outcome.Proven execution(QuorateClient node, ReceiptTrust trust, Transaction transaction)
+            throws InterruptedException {
+        try {
+            return trust.prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
+        } catch (RpcErrorException e) {
+            throw inDoubt(
+                    "the node reports the transaction as final, but gives no receipt (" + RpcClient.describe(e) + ")",
+                    transaction,
+                    e);
+        } catch (IOException e) {
+            throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
+        }
+    }
+
+    private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
+        return OperatorException.failure(
+                problem + "; before you repeat this, see " + statusCommand(transaction), cause);
+    }
+
+    private static String statusCommand(Transaction transaction) {
+        return "quorate tx " + transaction.id() + " --expiry "
+                + Instant.ofEpochMilli(transaction.expiry().millis());
+    }
+
+    /** What to do about a failure. A module's sentence names no commands. */
+    static String advice(String code, PublicKey sender, List<Operation> operations) {
+        boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
+                && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
+        return needsGrant
+                ? "; join once a quorum of the validators has signed its grant. See who has: quorate validator grant"
+                        + " --account " + sender.address().toHex() + " --stake N"
+                : "";
+    }
+
+    public record Submitted(
+            @Doc("the transaction") TransactionId id,
+            @Doc("its block") Height height,
+            @Doc("its result") ResultJson receipt) {}
+
+    /** Executes operations like {@link #perform}, and returns what commands print as JSON. */
+    public Submitted submit(Operation... operations) throws InterruptedException {
+        Done done = perform(operations);
+        return new Submitted(done.id(), done.height(), ResultJson.of(done.receipt()));
+    }
+}

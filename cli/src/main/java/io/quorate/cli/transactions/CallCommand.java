@@ -1,0 +1,75 @@
+package io.quorate.cli.transactions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
+import io.quorate.api.json.Json;
+import io.quorate.api.module.ModuleNames;
+import io.quorate.api.module.ProtoJson;
+import io.quorate.api.rpc.ModuleAnswers;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.Operation;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.OperatorException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate call}: calls any module. */
+@Command(
+        name = "call",
+        header = "Call a module, and wait until the call is final.",
+        description =
+                "%nThe node's account signs, or you with --key. No jar is needed. With --key, also give --chain: otherwise the node is trusted to describe the module's messages.%n",
+        sortOptions = false,
+        footer = {
+            "",
+            "Examples:",
+            "  quorate call quorum '{\"register\": {\"instanceId\": \"web-1\"}}'",
+            "  quorate call escrow '{\"settle\": \"order-1\"}' --key me.json --chain genesis.json"
+        })
+public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
+    @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")
+    private String module = "";
+
+    @Parameters(index = "1", paramLabel = "JSON", description = "Its call message, in Protobuf's JSON mapping.")
+    private String json = "";
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    public CallCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected ModuleAnswers.Called ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
+        Optional<AccountClient> account = signing.account(client, terminal);
+        if (account.isEmpty()) {
+            return client.call(
+                    "module.call",
+                    Json.object().put("module", module).set("call", message),
+                    ModuleAnswers.Called.class);
+        }
+        ModuleSchemas schemas = account.get().schemas();
+        Message call = OperatorException.check(
+                "", () -> ProtoJson.parse(ModuleNames.require(schemas, module).call(), message));
+        AccountClient.Done done = account.get().perform(schemas, Operation.of(module, call));
+        byte[] result = RpcClient.required(done.receipt().results().stream().findFirst());
+        return new ModuleAnswers.Called(
+                ProtoJson.ofResult(schemas, result),
+                done.height(),
+                done.id(),
+                account.get().account().publicKey().address());
+    }
+
+    @Override
+    protected void show(ModuleAnswers.Called answer, Terminal terminal) {
+        terminal.show("final in block " + answer.height() + ": transaction " + answer.txId());
+        terminal.show(Json.printable(answer.result()));
+    }
+}

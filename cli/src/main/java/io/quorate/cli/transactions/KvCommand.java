@@ -1,0 +1,86 @@
+package io.quorate.cli.transactions;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Value;
+import io.quorate.api.rpc.LedgerAnswers.Written;
+import io.quorate.api.text.Quoted;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Bytes;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate kv}: reads and writes the key-value store. */
+@Command(
+        name = "kv",
+        header = "Read and write the key-value store.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {"", "Examples:", "  quorate kv put colour blue", "  quorate kv get colour"})
+public final class KvCommand {
+
+    private final Terminal terminal;
+
+    public KvCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Command(
+            name = "get",
+            header = "Print the value of a key.",
+            footer = {"", "Example:", "  quorate kv get colour"})
+    int get(
+            @Mixin ClientOptions node,
+            @Mixin ConsistencyOptions consistency,
+            @Parameters(paramLabel = "KEY", description = "The key.") String key)
+            throws InterruptedException {
+        Value result =
+                consistency.forRead(node.client()).call("kv.get", Json.object().put("key", key), Value.class);
+        ConsistencyOptions.warnIfStale(result.asOf(), terminal);
+        if (!node.printed(result, terminal)) {
+            terminal.show(result.value().orElse("0x" + result.valueHex()));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "put",
+            header = "Set the value of a key; the node's account signs, or you with --key.",
+            footer = {
+                "",
+                "Examples:",
+                "  quorate kv put colour blue",
+                "  quorate kv put colour blue --key keystore/me.json --chain genesis.json"
+            })
+    int put(
+            @Mixin ClientOptions node,
+            @Mixin SigningOptions signing,
+            @Parameters(index = "0", paramLabel = "KEY", description = "The first writer owns it.") String key,
+            @Parameters(index = "1", paramLabel = "VALUE", description = "Text.") String value)
+            throws InterruptedException {
+        RpcClient client = node.client();
+        Optional<AccountClient> account = signing.account(client, terminal);
+        Written result = account.isPresent()
+                ? written(account.get()
+                        .perform(OperatorException.check(
+                                "", () -> new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))))
+                : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
+        if (!node.printed(result, terminal)) {
+            terminal.show(
+                    (result.created() ? "created " : "changed ") + Quoted.of(key) + " in block " + result.height());
+        }
+        return 0;
+    }
+
+    /** The result in the format of {@code kv.put}. */
+    private static Written written(AccountClient.Done done) {
+        KvResult.Put result = done.result(KvResult.Put.class);
+        return new Written(result.key(), result.created(), done.height(), done.id());
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.cli.transactions;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.CliJson;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate send}: signs a transaction locally and submits it. */
+@Command(
+        name = "send",
+        header = "Sign operations with your own key, and send them as one transaction.",
+        description = {
+            "%nThe operations are applied all or none. Each is an object in a JSON array (or one object alone), by its"
+                    + " \"operation\":",
+            "registerInstance, openDecision, castVote, commitBallot, revealBallot, putValue, deleteValue, pruneDecision;",
+            "its other members are the parameters of the RPC method that does the same (docs/ledger.md).%n"
+        },
+        sortOptions = false,
+        footer = {
+            "",
+            "Example:",
+            "  echo '[{\"operation\":\"putValue\",\"key\":\"colour\",\"value\":\"blue\",\"absent\":true}]' |",
+            "      quorate send --key me/account.json -"
+        })
+public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
+    private static final int MAX_BYTES = 1 << 20;
+    /** Strict, because a repeated member or text after the first value would otherwise be ignored silently. */
+    private static final ObjectReader STRICT = CliJson.mapper()
+            .reader()
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    @Parameters(paramLabel = "FILE", description = "The operations; - reads standard input.")
+    private String file = "";
+
+    @Mixin
+    private final SigningOptions signing = new SigningOptions();
+
+    public SendCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected AccountClient.Submitted ask(RpcClient client, Terminal terminal) throws InterruptedException {
+        List<Operation> operations = operations(terminal);
+        return signing.account(client, terminal)
+                .orElseThrow(() -> OperatorException.usage("give --key FILE: what is sent is signed here"))
+                .submit(operations.toArray(new Operation[0]));
+    }
+
+    private List<Operation> operations(Terminal terminal) {
+        JsonNode json = FileErrors.explain("cannot read " + file, () -> {
+            try {
+                return STRICT.readTree(terminal.read(file, MAX_BYTES));
+            } catch (JsonProcessingException e) {
+                throw OperatorException.usage(file + " is not JSON: " + e.getOriginalMessage());
+            }
+        });
+        List<Operation> operations = new ArrayList<>();
+        if (json.isArray()) {
+            json.forEach(each -> operations.add(OperationJson.read(each)));
+        } else {
+            operations.add(OperationJson.read(json));
+        }
+        if (operations.isEmpty()) {
+            throw OperatorException.usage(file + " holds no operation");
+        }
+        return operations;
+    }
+
+    @Override
+    protected void show(AccountClient.Submitted answer, Terminal terminal) {
+        terminal.show("final in block " + answer.height() + ": transaction " + answer.id());
+        answer.receipt()
+                .results()
+                .orElseThrow()
+                .forEach(result -> terminal.show("  "
+                        + AccountClient.Done.read(result.toBytes())
+                                .map(SendCommand::shown)
+                                .orElseGet(result::toString)));
+    }
+
+    /** A result with the names of its parts. Text chosen by users is quoted. */
+    private static String shown(Result result) {
+        return Stream.of(result.getClass().getRecordComponents())
+                .map(part -> part.getName() + "=" + word(part(result, part)))
+                .collect(Collectors.joining(", ", result.getClass().getSimpleName() + "[", "]"));
+    }
+
+    private static String word(Object part) {
+        if (part instanceof Optional<?> maybe) {
+            return maybe.map(SendCommand::word).orElse("none");
+        }
+        return part instanceof String text ? Quoted.of(text) : part.toString();
+    }
+
+    private static Object part(Result result, RecordComponent part) {
+        try {
+            return part.getAccessor().invoke(result);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read a component of a result", e);
+        }
+    }
+}

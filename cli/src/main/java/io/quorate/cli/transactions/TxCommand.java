@@ -1,0 +1,129 @@
+package io.quorate.cli.transactions;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.text.Durations;
+import io.quorate.cli.audit.ReceiptCommand;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Submission;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate tx}: the status of a transaction (consistency.md, Transactions). */
+@Command(
+        name = "tx",
+        header = "Tell whether a transaction is executed, pending, expired or unknown.",
+        description =
+                "%nExit status 0: executed, successfully or not. 3: pending. 4: expired; only then is it safe to repeat the"
+                        + " command that made it. 5: unknown.%n",
+        sortOptions = false,
+        footer = {"", "Example:", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s"})
+public final class TxCommand implements Callable<Integer> {
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+    private final Terminal terminal;
+
+    @Parameters(paramLabel = "ID", description = "The transaction's id.")
+    private String id = "";
+
+    @Option(
+            names = "--expiry",
+            paramLabel = "TIME",
+            description =
+                    "Its exact expiry, as 2026-11-30T21:00:00Z or in milliseconds since 1970. Without it, the status"
+                            + " may be unknown.")
+    private Optional<String> expiry = Optional.empty();
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            description = "How long to wait while it may still execute, up to 1m. Default: 0s.")
+    private String wait = "0s";
+
+    @Mixin
+    private final ClientOptions node = new ClientOptions();
+
+    @Mixin
+    private final ConsistencyOptions consistency = new ConsistencyOptions();
+
+    public TxCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    private enum Status {
+        EXECUTED(0, "its block is pruned; an archive node has its result"),
+        PENDING(3, "the transaction is not final yet, and may execute until its expiry"),
+        EXPIRED(4, "the transaction was not executed, and never will be"),
+        UNKNOWN(5, "the transaction may have executed; to tell, a node needs its --expiry and the blocks of that time");
+
+        private final int exitStatus;
+        private final String meaning;
+
+        Status(int exitStatus, String meaning) {
+            this.exitStatus = exitStatus;
+            this.meaning = meaning;
+        }
+
+        static Status of(Submission submission) {
+            if (submission instanceof Submission.Executed) {
+                return EXECUTED;
+            }
+            if (submission instanceof Submission.Pending) {
+                return PENDING;
+            }
+            return submission instanceof Submission.Expired ? EXPIRED : UNKNOWN;
+        }
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!id.matches("[0-9a-fA-F]{64}")) {
+            throw OperatorException.usage("tx " + id + ": an id has 64 hexadecimal digits");
+        }
+        TransactionId transaction = new TransactionId(Hash.fromHex(id));
+        Optional<BlockTime> time = expiry.map(ReceiptCommand.Subject::time);
+        Duration limit = OperatorException.check("--wait: \"" + wait + "\" ", () -> Durations.parse(wait));
+        if (limit.compareTo(MAX_WAIT) > 0) {
+            throw OperatorException.usage("--wait " + wait + ": it is at most 1m");
+        }
+        Submission found = consistency
+                .forRead(node.client())
+                .typed("tx.wait", limit, client -> client.await(transaction, time, limit));
+        ObjectNode answer = Json.object()
+                .put("id", transaction.toString())
+                .put("status", Status.of(found).name());
+        if (found instanceof Submission.Final done) {
+            answer.put("height", done.height().number()).put("ok", done.receipt() instanceof TransactionResult.Ok);
+            if (done.receipt() instanceof TransactionResult.Failed failed) {
+                answer.put("code", failed.code());
+            }
+        }
+        if (!node.printed(answer, terminal)) {
+            terminal.show(describe(found));
+        }
+        return Status.of(found).exitStatus;
+    }
+
+    static String describe(Submission submission) {
+        if (submission instanceof Submission.Final done) {
+            return "EXECUTED: "
+                    + (done.receipt() instanceof TransactionResult.Failed failed
+                            ? "failed with " + failed.code()
+                            : "succeeded")
+                    + " in block " + done.height();
+        }
+        return Status.of(submission) + ": " + Status.of(submission).meaning;
+    }
+}

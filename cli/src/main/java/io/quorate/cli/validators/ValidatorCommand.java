@@ -1,0 +1,188 @@
+package io.quorate.cli.validators;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.OtherAccount;
+import io.quorate.api.rpc.ConsensusAnswers.Stake;
+import io.quorate.api.rpc.ConsensusAnswers.ValidatorLine;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.staking.ValidatorStatus;
+import io.quorate.cli.options.AccountOptions;
+import io.quorate.cli.options.SchemeOption;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Epoch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorate validator}: shows the validators, and submits an operator's requests to join, leave or unjail. */
+@Command(
+        name = "validator",
+        header = "Admit validators, join or leave them, come back from jail, and see who is there.",
+        synopsisSubcommandLabel = "COMMAND",
+        description = "%nWhat is asked for takes effect when the epoch ends. The account of the node signs.%n",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate validator status",
+            "  quorate validator grant --account ACCOUNTKEY --stake 100 --base-path /var/lib/quorate",
+            "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate",
+            "  quorate validator unjail --base-path /var/lib/quorate"
+        })
+public final class ValidatorCommand {
+    private static final Duration SHORT = Duration.ofMinutes(2);
+
+    private final Terminal terminal;
+
+    public ValidatorCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Command(
+            name = "status",
+            header = "Show the validators: power, weight, reputation, age and status.",
+            footer = {"", "Example:", "  quorate validator status"})
+    int status(@Mixin ClientOptions node) throws InterruptedException {
+        RpcClient client = node.client();
+        Validators result = client.call("consensus.validators", Validators.class);
+        if (node.printed(result, terminal)) {
+            return 0;
+        }
+        Health health = client.call("consensus.health", Health.class);
+        if (!health.finalizing()) {
+            terminal.show("as of block " + health.finalizedHeight() + ", which may be old: see quorate diagnose");
+        }
+        terminal.show(
+                "epoch " + result.epoch() + ", power " + result.totalPower() + ", a quorum is " + result.quorumPower());
+        terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "status changes in"));
+        result.validators().forEach(each -> show(each.stake(), each.power().toString(), Long.toString(each.weight())));
+        result.others().forEach(each -> show(each.stake(), "-", "-"));
+        return 0;
+    }
+
+    private void show(Stake stake, String power, String weight) {
+        String account = stake.account().map(PublicKey::toHex).orElse("");
+        terminal.show(line(
+                stake.name()
+                        .filter(name -> !name.isEmpty())
+                        .orElse(account.substring(0, Math.min(8, account.length()))),
+                stake.status().orElse("-"),
+                power,
+                weight,
+                stake.stake().map(String::valueOf).orElse("-"),
+                percent(stake.reputation()),
+                percent(stake.age()),
+                stake.changesIn().map(epoch -> "epoch " + epoch).orElse("")));
+    }
+
+    private static String percent(Optional<Integer> basisPoints) {
+        return basisPoints.map(value -> value / 100 + "%").orElse("-");
+    }
+
+    private static String line(String... parts) {
+        return String.format(Locale.ROOT, "%-16s %-16s %12s %12s %12s %11s %5s  %s", (Object[]) parts)
+                .stripTrailing();
+    }
+
+    @Command(
+            name = "join",
+            header = "Ask for a place among the validators, with the stake of the account.",
+            footer = {"", "Example:", "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate"})
+    int join(
+            @Mixin ClientOptions node,
+            @Mixin AccountOptions keys,
+            @Mixin SchemeOption scheme,
+            @Option(
+                            names = "--name",
+                            required = true,
+                            paramLabel = "NAME",
+                            description = "What people call it: 1 to 64 of A-Z a-z 0-9 . _ -")
+                    String name)
+            throws InterruptedException {
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        Signer votes = keys.validator(terminal, scheme.scheme());
+        PublicKey key = votes.publicKey();
+        byte[] statement = KeyProofs.join(account.chain(), account.account().publicKey(), key);
+        Operation join = OperatorException.check(
+                "--name " + name + ": ", () -> new StakingOperation.Join(name, key, votes.sign(statement)));
+        return printPending(node, account, join, name + " votes");
+    }
+
+    @Command(
+            name = "leave",
+            header = "Ask to leave the validators. Keep the node running until the next epoch goes on.",
+            footer = {"", "Example:", "  quorate validator leave --base-path /var/lib/quorate"})
+    int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
+            throws InterruptedException {
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        return printPending(node, account, new StakingOperation.Leave(), "it votes no more");
+    }
+
+    @Command(
+            name = "unjail",
+            header = "Ask, once jailed for an invalid proposal, to be let in again.",
+            footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
+    int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
+            throws InterruptedException {
+        AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
+        return printPending(node, account, new StakingOperation.Unjail(), "it votes again");
+    }
+
+    /** Submits a request that takes effect at the end of an epoch, and says which. */
+    private int printPending(ClientOptions node, AccountClient account, Operation request, String what)
+            throws InterruptedException {
+        AccountClient.Submitted done = account.submit(request);
+        ObjectNode answer = Json.of(done);
+        Validators set = account.client().call("consensus.validators", Validators.class);
+        Optional<PublicKey> key = Optional.of(account.account().publicKey().address());
+        // If the epoch has ended in the meantime, the change has begun.
+        Optional<Epoch> epoch = Stream.concat(
+                        set.validators().stream().map(ValidatorLine::stake),
+                        set.others().stream().map(OtherAccount::stake))
+                .filter(line -> line.account().equals(key))
+                .findFirst()
+                .flatMap(line -> begins(line, set.epoch()));
+        epoch.ifPresent(number -> answer.put("epoch", number.number()));
+        if (!node.printed(answer, terminal)) {
+            terminal.show("final in block " + done.height() + ": " + what + " from "
+                    + epoch.map(number -> "epoch " + number + " on").orElse("a later epoch on, in its turn")
+                    + "; epoch " + set.epoch() + " "
+                    + ends(Instant.ofEpochMilli(set.endMillis().millis())));
+        }
+        return 0;
+    }
+
+    private static Optional<Epoch> begins(Stake account, Epoch current) {
+        if (account.changesIn().isPresent()) {
+            return account.changesIn();
+        }
+        boolean waits = Stream.of(ValidatorStatus.values())
+                .filter(ValidatorStatus::isWaiting)
+                .anyMatch(status -> status.label().equals(account.status().orElse("")));
+        return waits ? Optional.empty() : Optional.of(current);
+    }
+
+    private static String ends(Instant end) {
+        Duration left = Duration.between(Instant.now(), end);
+        if (left.isNegative()) {
+            return "is ending";
+        }
+        return "ends in about "
+                + (left.compareTo(SHORT) < 0 ? left.toSeconds() + " s" : (left.toSeconds() + 30) / 60 + " min");
+    }
+}

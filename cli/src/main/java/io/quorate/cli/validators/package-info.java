@@ -1,0 +1,5 @@
+/**
+ * The command {@code validator}: stake and membership.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.cli.validators;

@@ -1,0 +1,182 @@
+package io.quorate.cli.decisions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.Json;
+import io.quorate.cli.CommandResult;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Waits for a decision of a node that fails and recovers, in virtual time. Each pause brings the node's next state. */
+class DecisionWaitTest {
+    private static final String UNOPENED = error(-32003, "no decision \"release\"");
+
+    private final List<String> progress = new ArrayList<>();
+    private final Deque<Runnable> next = new ArrayDeque<>();
+    private HttpServer server;
+    private int status = 200;
+    private String answer = UNOPENED;
+    private long now;
+
+    DecisionWaitTest() throws IOException {
+        server = listening(0);
+    }
+
+    private HttpServer listening(int port) throws IOException {
+        HttpServer made = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        made.createContext("/", exchange -> {
+            byte[] body = answer.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        return made;
+    }
+
+    @BeforeEach
+    void start() {
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private static String error(int code, String message) {
+        ObjectNode answer = Json.object();
+        answer.putObject("error").put("code", code).put("message", message);
+        return answer.toString();
+    }
+
+    private static String decision(String state, String result) {
+        ObjectNode answer = Json.object();
+        ObjectNode decision = answer.putObject("result").putObject("decision");
+        decision.put("topic", "release").put("status", state).put("voteCount", 1);
+        if (!result.isEmpty()) {
+            decision.put("result", result);
+        }
+        return answer.toString();
+    }
+
+    private DecisionWait.Outcome await(Duration limit) throws InterruptedException {
+        DecisionWait.Clock clock = new DecisionWait.Clock() {
+            @Override
+            public long nanos() {
+                return now;
+            }
+
+            @Override
+            public void pause(Duration duration) {
+                now += duration.toNanos();
+                Optional.ofNullable(next.poll()).ifPresent(Runnable::run);
+            }
+        };
+        RpcClient client =
+                RpcClient.at("http://127.0.0.1:" + server.getAddress().getPort());
+        DecisionProbe probe = new DecisionProbe(client, "release", false, Optional.empty());
+        return new DecisionWait(probe, clock, progress::add).until(Optional.of(limit));
+    }
+
+    @Test
+    void aNodeThatRestartsIsWaitedFor() throws Exception {
+        int port = server.getAddress().getPort();
+        next.add(() -> answer = decision("OPEN", ""));
+        next.add(() -> server.stop(0));
+        next.add(() -> {});
+        next.add(() -> {
+            try {
+                server = listening(port);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
+            }
+            status = 503;
+            answer = "starting";
+            server.start();
+        });
+        next.add(() -> {
+            status = 200;
+            answer = error(-32005, "too many calls");
+        });
+        next.add(() -> answer = decision("DECIDED", "approve"));
+
+        DecisionWait.Outcome outcome = await(Duration.ofHours(2));
+
+        assertThat(outcome.decided("approve")).isTrue();
+        assertThat(outcome.decided("reject")).isFalse();
+        assertThat(progress).hasSize(5);
+        assertThat(progress.get(0)).isEqualTo("waiting: nobody has opened \"release\" yet");
+        assertThat(progress.get(1)).isEqualTo("waiting: \"release\" is OPEN, votes: 1");
+        assertThat(progress.get(2)).startsWith("waiting: no node answers at ");
+        assertThat(progress.get(3)).contains("HTTP status 503: starting");
+        assertThat(progress.get(4)).isEqualTo("waiting: too many calls");
+    }
+
+    @Test
+    void atTheTimeOutTheLastKnownStateIsTold() throws Exception {
+        answer = decision("OPEN", "");
+        next.add(() -> answer = UNOPENED);
+
+        DecisionWait.Outcome outcome = await(Duration.ofMillis(2_500));
+
+        assertThat(outcome.closed()).isFalse();
+        assertThat(outcome.status()).isEqualTo("OPEN");
+        assertThat(now).isEqualTo(Duration.ofMillis(2_500).toNanos());
+    }
+
+    @Test
+    void aDecisionThatClosedWithoutAResultIsNotDecided() throws Exception {
+        answer = decision("NO_CONSENSUS", "");
+
+        DecisionWait.Outcome outcome = await(Duration.ZERO);
+
+        assertThat(outcome.closed()).isTrue();
+        assertThat(outcome.result()).isEmpty();
+    }
+
+    @Test
+    void aQuestionThatIsAlwaysRefusedIsNotRepeated() {
+        answer = error(-32602, "decision: too long");
+
+        assertThatThrownBy(() -> await(Duration.ofHours(2)))
+                .isInstanceOf(OperatorException.class)
+                .hasMessage("decision: too long");
+    }
+
+    @Test
+    @Timeout(120)
+    void anEndlessListOfVotesDoesNotKeepTheGate() throws Exception {
+        answer = "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"votes\":[],\"nextOffset\":1}}}";
+
+        assertThat(await(Duration.ZERO).reason()).contains("has no end");
+    }
+
+    @Test
+    @Timeout(120)
+    void aNodeThatNeverAnswersDoesNotKeepTheGateBeyondItsTimeout() throws Exception {
+        try (ServerSocket deaf = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            String line =
+                    "gate a --expect b --timeout 1s --rpc-timeout 1h --rpc http://127.0.0.1:" + deaf.getLocalPort();
+
+            assertThat(CommandResult.of(line.split(" ")).status()).isEqualTo(3);
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package io.quorate.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ConsensusAnswers.Health;
+import io.quorate.api.rpc.ConsensusAnswers.Validators;
+import io.quorate.cli.PartialAnswers;
+import org.junit.jupiter.api.Test;
+
+class DiagnosisTest {
+    private final ObjectNode health = Json.object()
+            .put("healthy", true)
+            .put("finalizing", true)
+            .put("waitingFor", "a proposal of bob")
+            .put("finalizedHeight", 812)
+            .put("sinceFinalizedMillis", 400)
+            .put("peers", 2)
+            .put("totalPower", 300)
+            .put("connectedPower", 300)
+            .put("quorumPower", 200)
+            .put("quorumConnected", true);
+    private final ObjectNode set = Json.object();
+
+    DiagnosisTest() {
+        health.putArray("notConnected");
+        set.putArray("validators")
+                .add(Json.object().put("name", "alice").put("reputation", 10_000))
+                .add(Json.object().put("name", "bob").put("reputation", 10_000))
+                .add(Json.object().put("index", 2).put("reputation", 9_600));
+    }
+
+    private Diagnosis diagnosis() {
+        return new Diagnosis(PartialAnswers.parse(health, Health.class), PartialAnswers.parse(set, Validators.class));
+    }
+
+    private void lose(String name, int left) {
+        health.withArray("notConnected").add(Json.object().put("name", name));
+        health.put("connectedPower", left).put("quorumConnected", left >= 200);
+    }
+
+    @Test
+    void aHealthyNetworkNeedsNoAction() {
+        assertThat(diagnosis().finalizes()).isTrue();
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "Blocks become final: the newest is 812, 0 s old.",
+                        "power       300 of 300 is connected, a quorum is 200",
+                        "inactive    #2 led too few of its blocks in an epoch, and leads less now (reputation 96%)",
+                        "to do       nothing");
+    }
+
+    @Test
+    void damageIsAFaultThoughBlocksBecomeFinal() {
+        assertThat(diagnosis().isHealthy()).isTrue();
+        health.put("healthy", false)
+                .putArray("disk")
+                .addObject()
+                .put("problem", "damaged")
+                .put("remedy", "replace it");
+
+        assertThat(diagnosis().isHealthy()).isFalse();
+        assertThat(diagnosis().lines())
+                .startsWith("Blocks become final: the newest is 812, 0 s old.")
+                .endsWith("disk        damaged", "to do       replace it");
+    }
+
+    @Test
+    void aNodeThatWaitsForItsDiskBlamesNobodyElse() {
+        health.put("healthy", false).put("finalizing", false).put("progress", "DISK_STALLED");
+        health.putArray("disk").addObject().put("problem", "stalled").put("remedy", "check the disk");
+        lose("bob", 100);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node waits for its disk, so it does not see whether blocks become final.",
+                        "disk        stalled",
+                        "to do       check the disk");
+    }
+
+    @Test
+    void aFloodingValidatorIsNamed() {
+        health.putArray("flooding")
+                .addObject()
+                .put("name", "bob")
+                .put("signaturesPerSecond", 22_500)
+                .putArray("peers")
+                .add("12D3bob");
+
+        assertThat(diagnosis().finalizes()).isTrue();
+        assertThat(diagnosis().lines())
+                .contains("flooding    bob sends 22500 signatures a second, far more than the chain needs");
+        assertThat(diagnosis().advice())
+                .contains(
+                        "operator of bob", "or forwards a flood", "only if it is faulty", "quorate peers ban 12D3bob");
+    }
+
+    @Test
+    void aStoppedNodeSaysNothingAboutTheChain() {
+        health.put("healthy", false).put("finalizing", false).put("signing", "STOPPED");
+        lose("bob", 0);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node is stopped at height 812, and its data are only read.",
+                        "to do       ask a running node (--rpc) whether blocks become final");
+    }
+
+    @Test
+    void aValidatorWithoutItsKeyIsNotToldToStartItself() {
+        health.put("healthy", false).put("signing", "WRONG_KEY");
+        lose("bob", 200);
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines().get(0)).contains("lacks the key");
+        assertThat(diagnosis().advice()).contains("docs/lost-key.md").doesNotContain("start bob");
+
+        health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
+        lose("charlie", 100);
+        assertThat(diagnosis().advice()).startsWith("no block becomes final here, so first start charlie,");
+    }
+
+    @Test
+    void aValidatorThatHasFallenSilentIsNotHealthyThoughBlocksBecomeFinal() {
+        health.put("signing", "SILENCED");
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines().get(0))
+                .isEqualTo("This validator does not vote: another node runs with its key.");
+        assertThat(diagnosis().advice()).contains("stop the wrong one", "quorate key protection resume");
+    }
+
+    @Test
+    void nobodyIsToldToStartAValidatorThatThisNodeHasBanned() {
+        lose("bob", 200);
+        health.putArray("banned")
+                .addObject()
+                .put("name", "bob")
+                .put("peer", "12D3bob")
+                .put("leftMillis", 90_500);
+
+        assertThat(diagnosis().lines())
+                .contains("banned      this node refuses bob for another 90 s")
+                .noneMatch(line -> line.startsWith("missing"));
+        assertThat(diagnosis().advice())
+                .isEqualTo(
+                        "read in this node's log why it has banned the node of bob (quorate peers ban 12D3bob --time 1s ends the ban)");
+    }
+
+    @Test
+    void nobodyIsToldToStartAValidatorThatRunsWithAnOldKey() {
+        lose("bob", 200);
+        health.putArray("wrongKey").addObject().put("name", "bob");
+
+        assertThat(diagnosis().lines())
+                .contains("wrong key   bob runs, but not with the key that the chain names for it")
+                .noneMatch(line -> line.startsWith("missing") || line.contains("start bob"));
+    }
+
+    @Test
+    void aValidatorThatHasYetToSignIsNoFault() {
+        health.put("healthy", false).put("finalizing", false);
+        assertThat(diagnosis().advice()).contains("has just started and does not sign yet");
+
+        health.put("signing", "LISTENING");
+        assertThat(diagnosis().advice()).startsWith("ask again in a minute");
+    }
+
+    @Test
+    void aMissingValidatorIsReportedBeforeTheQuorumIsLost() {
+        lose("bob", 200);
+
+        assertThat(diagnosis().advice())
+                .isEqualTo(
+                        "start bob again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
+                                + " and give it --public-addr if it is behind a port mapping");
+    }
+
+    @Test
+    void withoutAQuorumTheMissingValidatorsAndPowerAreNamed() {
+        health.put("healthy", false)
+                .put("finalizing", false)
+                .put("reason", "no block became final for 42 s at height 812");
+        health.put("peers", 1);
+        lose("bob", 200);
+        lose("charlie", 100);
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines())
+                .startsWith(
+                        "No block becomes final on this node.",
+                        "because     no block became final for 42 s at height 812",
+                        "power       100 of 300 is connected, a quorum is 200",
+                        "missing     bob, charlie")
+                .endsWith(
+                        "to do       start bob, charlie, or mend the network between them and this node: 100 more power is"
+                                + " needed for a quorum; if machines are lost, see docs/recovery.md");
+    }
+
+    @Test
+    void aNodeWithoutPeersIsAdvisedToCheckItsBootnodes() {
+        health.put("healthy", false).put("finalizing", false).put("peers", 0);
+        lose("bob", 100);
+
+        assertThat(diagnosis().advice()).contains("--bootnodes");
+    }
+
+    @Test
+    void withAConnectedQuorumTheAdviceIsToReadTheLogs() {
+        health.put("healthy", false).put("finalizing", false);
+
+        assertThat(diagnosis().advice()).contains("read their logs");
+    }
+
+    @Test
+    void aNodeThatCatchesUpOnlyHasToWait() {
+        health.put("finalizing", false).put("syncTarget", 900);
+
+        assertThat(diagnosis().finalizes()).isFalse();
+        assertThat(diagnosis().lines().get(0)).startsWith("This node catches up: it is at height 812 of 900");
+        assertThat(diagnosis().advice()).startsWith("wait");
+    }
+
+    @Test
+    void aNodeThatIsLeftBehindDoesNotBlameTheValidatorsOfItsOldSet() {
+        health.put("healthy", false).put("finalizing", false).put("finalizedHeight", 0);
+        health.put("progress", "LEFT_BEHIND");
+        health.put("reason", "this node is left behind at height 0; to do: start it with --sync snapshot");
+        lose("bob", 100);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node cannot catch up by blocks, so it does not see whether blocks become final.",
+                        "because     this node is left behind at height 0",
+                        "to do       start it with --sync snapshot");
+    }
+
+    /** All peers may have removed the blocks that a new node needs. */
+    @Test
+    void aNodeThatGetsNoBlocksIsNotToldToWaitForEver() {
+        health.put("healthy", false).put("finalizing", false).put("syncTarget", 900);
+
+        assertThat(diagnosis().lines().get(0)).isEqualTo("No block becomes final.");
+        assertThat(diagnosis().advice()).contains("If that lasts").doesNotContain("move db");
+    }
+
+    @Test
+    void aNodeThatHasJustStartedOrIsBehindBlamesNobodyAndKeepsItsBlocks() {
+        health.put("healthy", false).put("finalizing", false).put("progress", "STARTING");
+        assertThat(diagnosis().lines().get(0)).contains("does not see yet");
+        assertThat(diagnosis().advice()).isEqualTo("ask again in some seconds");
+
+        lose("bob", 100);
+        health.put("syncTarget", 900);
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
+
+        health.put("progress", "BEHIND").remove("syncTarget");
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
+    }
+
+    @Test
+    void aConnectedValidatorThatDoesNotVoteIsNamed() {
+        health.putArray("notVoting")
+                .add(Json.object().put("index", 1).put("name", "bob").put("silentMillis", 812_345));
+
+        assertThat(diagnosis().finalizes()).isTrue();
+        assertThat(diagnosis().lines())
+                .contains("silent      bob is connected, and has not voted for 812 s")
+                .endsWith("to do       ask bob the same question (--rpc), before one more fails");
+    }
+
+    @Test
+    void aWrongClockIsBlamedOnItsMachine() {
+        health.putArray("wrongClocks")
+                .add(Json.object().put("index", 1).put("name", "bob").put("aheadMillis", 5_012));
+
+        assertThat(diagnosis().lines())
+                .contains("clock       that of bob is 5.0 s ahead of those of most validators")
+                .endsWith("to do       synchronise the clock of bob");
+
+        health.putArray("wrongClocks");
+        health.put("clockAheadMillis", -3_000);
+        assertThat(diagnosis().lines())
+                .contains("clock       this machine's is 3.0 s behind those of most validators")
+                .endsWith("to do       synchronise this machine's clock");
+    }
+
+    @Test
+    void aYoungBlockProvesNothingWithoutAQuorumUntilMoreBlocksCome() {
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
+        lose("bob", 100);
+        Diagnosis first = diagnosis();
+        assertThat(first.isUnclearSince(first)).isTrue();
+
+        health.put("finalizedHeight", 814);
+        assertThat(diagnosis().isUnclearSince(first)).isFalse();
+        assertThat(diagnosis().advice())
+                .contains("start what is down", "through others")
+                .doesNotContain("before one more fails");
+
+        health.put("finalizedHeight", 812).put("finalizing", false);
+        assertThat(diagnosis().isUnclearSince(first)).isFalse();
+    }
+
+    @Test
+    void aHaltThatHasJustBegunMayBeThisNodesOwnPartition() {
+        health.put("finalizing", false).put("progress", "STALLED").put("sinceFinalizedMillis", 10_200);
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isTrue();
+
+        health.put("sinceFinalizedMillis", 15_000);
+        assertThat(diagnosis().isUnclearSince(diagnosis())).isFalse();
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.cli.PartialAnswers;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Connected, voting and signing are three things. */
+class StatusTextTest {
+    private final ObjectNode all = Json.object();
+    private final ObjectNode state = all.putObject("consensus");
+    private final ObjectNode health = all.putObject("health").put("signing", "SIGNING");
+    private final ArrayNode validators = all.putObject("validators").putArray("validators");
+
+    private List<String> lines() {
+        return new StatusText("http://localhost:9944", PartialAnswers.parse(all, StatusText.Answers.class)).lines();
+    }
+
+    private static ObjectNode member(int index, String name) {
+        return Json.object().put("index", index).put("name", name);
+    }
+
+    @Test
+    void aVotingValidatorWithoutANameIsNoFollower() {
+        state.putObject("self").put("index", 3);
+        assertThat(lines().get(0)).isEqualTo("node        #3, which signs, at http://localhost:9944");
+
+        state.remove("self");
+        health.put("signing", "NO_VALIDATOR");
+        assertThat(lines().get(0)).isEqualTo("node        follows only at http://localhost:9944");
+    }
+
+    @Test
+    void eachValidatorIsConnectedOrNotAndVotesOrNot() {
+        ObjectNode alice = member(0, "alice").put("power", 100);
+        alice.putObject("lastVote").put("kind", "notarize").put("view", 21).put("agoMillis", 70);
+        validators
+                .add(alice)
+                .add(member(1, "bob").put("power", 100))
+                .add(member(2, "charlie").put("power", 100));
+        health.putArray("notConnected").add(member(1, "bob"));
+        health.putArray("notVoting").add(member(2, "charlie").put("silentMillis", 812_000));
+
+        assertThat(lines())
+                .contains(
+                        "  alice      power 100    votes: notarize in view 21, 0 s ago",
+                        "  bob        power 100    nothing comes from a node with its key",
+                        "  charlie    power 100    connected, but has not voted for 812 s");
+
+        health.putArray("wrongKey").add(member(1, "bob"));
+        assertThat(lines())
+                .contains("  bob        power 100    runs, but not with the key that the chain names for it");
+    }
+
+    @Test
+    void aPeerThatIsCutOffShowsWhenItWasHeard() {
+        all.putObject("network")
+                .putArray("peers")
+                .add(Json.object()
+                        .put("validator", "bob")
+                        .put("direction", "inbound")
+                        .put("finalizedHeight", 7)
+                        .put("address", "10.0.0.2:30333")
+                        .put("silentMillis", 14_200));
+
+        assertThat(lines()).endsWith("  bob        inbound  height 7        10.0.0.2:30333, last heard 14 s ago");
+    }
+
+    @Test
+    void aStoppedNodeAndAValidatorWithoutItsKeyAreNoFollowers() {
+        health.put("signing", "STOPPED");
+        assertThat(lines().get(0)).isEqualTo("node        a stopped node at http://localhost:9944");
+
+        health.put("signing", "WRONG_KEY");
+        assertThat(lines().get(0)).contains("a validator without its key");
+    }
+
+    @Test
+    void aNodeThatIsNotHealthySaysWhy() {
+        health.put("reason", "this node is left behind at height 1");
+
+        assertThat(lines()).contains("problem     this node is left behind at height 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LEFT_BEHIND", "BEHIND", "CATCHING_UP"})
+    void aNodeThatIsBehindSaysNothingOfTheValidatorsOfItsOldSet(String progress) {
+        health.put("progress", progress).putArray("notConnected").add(member(1, "bob"));
+        validators.add(member(1, "bob"));
+
+        assertThat(String.join("\n", lines())).contains("cannot tell").doesNotContain("votes:", "nothing comes");
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.cli.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.cli.CommandResult;
+import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.Settings;
+import io.quorate.node.runtime.Node;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.journal.JournalLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** chain-restart.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
+class RestartCommandTest {
+    private static final String BOB = validator(DevelopmentKeys.BOB);
+
+    @TempDir
+    private static Path directory = Path.of("");
+
+    @BeforeAll
+    static void runTheOldChainAndPlanTheNewOne() throws Exception {
+        succeed("genesis new --development 1 --block-interval 50ms --out @old.json");
+        for (String snapshot : List.of("early", "last")) {
+            try (Node node = start("alice", "old.json", "old")) {
+                put(node, snapshot);
+                // Together, these are more than is copied at a time.
+                put(
+                        node,
+                        IntStream.range(0, 20)
+                                .mapToObj(number -> snapshot + number)
+                                .toArray(String[]::new));
+            }
+            succeed("snapshot export --base-path @old --chain @old.json --out @" + snapshot);
+            assertThat(succeed("restart plan --old-chain @old.json --in @" + snapshot + BOB + " --out @" + snapshot
+                            + ".json"))
+                    .containsPattern("new +bob")
+                    .containsPattern("left out +alice");
+        }
+    }
+
+    @Test
+    void theNewChainHasTheOldValuesAndRefusesOldTransactions() throws Exception {
+        assertThatThrownBy(() -> start("bob", "last.json", "new")).hasMessageContaining("run quorate restart apply");
+        // what an interrupted attempt leaves
+        Files.writeString(
+                Files.createDirectories(directory.resolve("new/restarting/old/db"))
+                        .resolve("CURRENT"),
+                "cut");
+        String apply =
+                "restart apply --old-chain @old.json --in @last --chain @last.json --base-path @new --old-base-path @old";
+        succeed(apply);
+        assertThat(directory.resolve("new/restarting")).doesNotExist();
+        succeed("verify --base-path @new --chain @last.json");
+
+        try (Node node = start("bob", "last.json", "new")) {
+            put(node, "after");
+            LedgerQueries state = new LedgerQueries(node.blocks().state());
+            assertThat(List.of("early", "last9", "after"))
+                    .allMatch(key -> state.value(key).isPresent());
+            ChainId old = GenesisFile.read(directory.resolve("old.json")).chain();
+            assertThat(node.submit(transaction(old, "pending")).get())
+                    .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("chain"));
+        }
+        succeed("verify --base-path @new --chain @last.json");
+        assertThat(fail(apply)).contains("has blocks already");
+
+        String[] tables = directory.resolve("new/db").toFile().list();
+        succeed("snapshot export --base-path @new --chain @last.json --out @second");
+        assertThat(directory.resolve("new/db").toFile().list())
+                .as("an export only reads")
+                .containsExactlyInAnyOrder(tables);
+        succeed("restart plan --old-chain @last.json --in @second --keep bob --out @second.json");
+        succeed("restart apply --old-chain @last.json --in @second --chain @second.json --base-path @newer");
+    }
+
+    @Test
+    void thePlanDoesNotDependOnTheOrderOfTheValidators() {
+        String plan = "restart plan --old-chain @old.json --in @last --keep alice";
+        succeed(plan + BOB + validator(DevelopmentKeys.EVE) + " --out @one.json");
+        succeed(plan + validator(DevelopmentKeys.EVE) + BOB + " --out @other.json");
+
+        assertThat(directory.resolve("one.json")).hasSameBinaryContentAs(directory.resolve("other.json"));
+        assertThat(fail(plan + ",nobody --out @none.json")).contains("no such validator");
+    }
+
+    @Test
+    void aBasePathWithTheOldChainsJournalIsRefused() {
+        try (BasePath base = BasePath.open(directory.resolve("reused"))) {
+            FileSigningJournal.open(
+                            base,
+                            GenesisFile.read(directory.resolve("old.json")).chain(),
+                            JournalLimits.DEFAULT)
+                    .close();
+        }
+
+        assertThat(fail("restart apply --old-chain @old.json --in @last --chain @last.json --base-path @reused"))
+                .contains("the signing journal", "choose another --base-path");
+    }
+
+    @Test
+    void aSurvivorWithALaterBlockRefuses() {
+        String apply = "restart apply --old-chain @old.json --chain @early.json --base-path @refused";
+
+        assertThat(fail(apply + " --in @early --old-base-path @old")).contains("would undo");
+        assertThat(fail(apply + " --in @last")).contains("the highest snapshot");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stateRoot", "stake", "maxBlockTransactions", "height"})
+    void aChangedGenesisIsRefused(String field) throws IOException {
+        String forged = Pattern.compile("(\"" + field + "\" : \"?)(.)")
+                .matcher(Files.readString(directory.resolve("last.json")))
+                .replaceFirst(found -> found.group(1) + (found.group(2).equals("1") ? "2" : "1"));
+        Files.writeString(directory.resolve(field + ".json"), forged);
+
+        assertThat(fail("restart apply --old-chain @old.json --in @last --chain @" + field + ".json --base-path @"
+                        + field))
+                .contains("another state or other rules");
+        assertThat(directory.resolve(field).resolve("db")).doesNotExist();
+    }
+
+    @Test
+    void aSnapshotOfAnotherChainIsRefused() {
+        assertThat(fail("restart plan --old-chain dev --in @last --keep alice --out @none.json"))
+                .contains("is refused");
+    }
+
+    @Test
+    void aFirstGenesisTakesValidatorsInTheSameForm() {
+        assertThat(succeed("genesis new --development 1" + BOB + ",7")).contains("\"bob\"", "\"stake\" : 7");
+    }
+
+    private static String validator(DevelopmentKeys keys) {
+        return " --validator " + keys.id() + "=" + keys.validator().publicKey().toHex() + ","
+                + keys.account().publicKey().toHex();
+    }
+
+    private static Node start(String key, String chain, String base) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of("validator", "true", "listen-addr", "127.0.0.1", "port", "0"));
+        settings.put("development-key", key);
+        settings.put("chain", directory.resolve(chain).toString());
+        settings.put("base-path", directory.resolve(base).toString());
+        NodeConfig config = NodeConfig.of(Settings.of(Optional.empty(), Map.of(), settings), Map.of());
+        return Node.start(config, () -> NodeKeys.load(config, Map.of()));
+    }
+
+    private static void put(Node node, String... keys) throws Exception {
+        for (String key : keys) {
+            Transaction transaction = transaction(node.genesis().chain(), key);
+            assertThat(node.submit(transaction).get()).isEmpty();
+            node.whenFinal(transaction.id()).get(2, TimeUnit.MINUTES);
+        }
+    }
+
+    private static Transaction transaction(ChainId chain, String key) {
+        return new TransactionBuilder(chain, new BlockTime(System.currentTimeMillis()).plus(Duration.ofMinutes(5)))
+                .add(new KvOperation.PutValue(key, Bytes.ofText("v".repeat(32_000)), Optional.empty()))
+                .sign(DevelopmentKeys.DAVE.account().signer());
+    }
+
+    /** Runs a command line, in which an at sign begins the name of a file. */
+    private static CommandResult run(String line) {
+        return CommandResult.of(Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("@", directory + "/"))
+                .toArray(String[]::new));
+    }
+
+    private static String succeed(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.out();
+    }
+
+    private static String fail(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isPositive();
+        assertThat(result.err()).hasLineCount(1);
+        return result.err();
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.node.health;
+
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the last part of the disk from strangers. Their transactions cost nothing and stay for good, so a rate alone only
+ * delays the day on which the disk is full. One thread checks; any thread may ask.
+ */
+public final class DiskReserve {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    /** A tenth of the disk is kept for the others' transactions. At least the logs and the journal must fit in it. */
+    private static final long MIN_BYTES = 300_000_000;
+
+    private static final long MAX_BYTES = 5_000_000_000L;
+
+    /** Each merge copies the state, and the snapshots keep the files of earlier merges. */
+    private static final int STATE_COPIES = 3;
+
+    private final long fixed;
+    private final LongSupplier state;
+    private final LongSupplier free;
+    private volatile boolean reached;
+
+    /** All sizes are in bytes. */
+    DiskReserve(long total, LongSupplier free, LongSupplier state) {
+        this.fixed = Math.max(MIN_BYTES, Math.min(MAX_BYTES, total / 10));
+        this.state = state;
+        this.free = free;
+        check();
+    }
+
+    /** The reserve of the disk that holds a directory, for a state of so many bytes. */
+    public static DiskReserve of(Path directory, LongSupplier state) {
+        return new DiskReserve(directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace, state);
+    }
+
+    /** Whether strangers' transactions must be refused. */
+    public boolean isReached() {
+        return reached;
+    }
+
+    /** Reads the free space, and logs a change. */
+    public void check() {
+        long bytes = free.getAsLong();
+        long reserve = fixed + STATE_COPIES * state.getAsLong();
+        // The free space swings while the database merges its files. The margin keeps that out of the log.
+        if (reached && bytes >= reserve + reserve / 4) {
+            reached = false;
+            LOG.info("the disk has {} MB free: this node takes transactions of strangers again", bytes / 1_000_000);
+        } else if (!reached && bytes < reserve) {
+            reached = true;
+            LOG.warn(
+                    "the disk has {} MB free and this node keeps {} MB in reserve, so it refuses transactions of strangers:"
+                            + " enlarge the disk, or use --pruning",
+                    bytes / 1_000_000,
+                    reserve / 1_000_000);
+        }
+    }
+}

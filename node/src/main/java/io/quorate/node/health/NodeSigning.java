@@ -1,0 +1,48 @@
+package io.quorate.node.health;
+
+import io.quorate.protocol.types.SigningState;
+
+/** Whether a node signs votes, and if not, why: the replica's {@link SigningState}, and what only the node knows. */
+public enum NodeSigning {
+    NO_VALIDATOR(SigningState.NO_VALIDATOR.text()),
+    ASKING(SigningState.ASKING.text()),
+    LISTENING(SigningState.LISTENING.text()),
+    SIGNING(SigningState.SIGNING.text()),
+    SILENCED(SigningState.SILENCED.text()),
+    /** The node's account is in the validator set, with a key that the node does not hold. */
+    WRONG_KEY("signs nothing: it lacks the key that the validator set names for its account"),
+    /** Only the node's disk is read, by {@code quorate inspect}. */
+    STOPPED("is stopped, and its data are only read");
+
+    private final String text;
+
+    NodeSigning(String text) {
+        this.text = text;
+    }
+
+    /** The state of a node that knows no more than its replica. */
+    public static NodeSigning of(SigningState state) {
+        return switch (state) {
+            case NO_VALIDATOR -> NO_VALIDATOR;
+            case ASKING -> ASKING;
+            case LISTENING -> LISTENING;
+            case SIGNING -> SIGNING;
+            case SILENCED -> SILENCED;
+        };
+    }
+
+    /** What the node does, as the predicate of a sentence. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether the validator has yet to begin signing, which it does by itself. */
+    public boolean isStarting() {
+        return this == ASKING || this == LISTENING;
+    }
+
+    /** Whether the validator should vote and cannot, so that its operator has to act. */
+    public boolean isFault() {
+        return this == SILENCED || this == WRONG_KEY;
+    }
+}

@@ -1,0 +1,35 @@
+package io.quorate.node.health;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.PeerId;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A connected peer.
+ *
+ * @param validator name of the peer's validator, if it runs one
+ * @param key that validator's key
+ * @param silence time since the peer last sent anything
+ * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
+ * @param faultPoints points for recent faults (network.md, Defence)
+ */
+public record PeerSummary(
+        PeerId id,
+        String address,
+        boolean inbound,
+        Optional<String> validator,
+        Optional<PublicKey> key,
+        Duration silence,
+        long finalizedHeight,
+        long bytesIn,
+        long bytesOut,
+        int faultPoints) {
+    /** Twice the time after which an idle peer sends a sign of life (network.md, Defence). */
+    private static final Duration SILENT = Duration.ofSeconds(10);
+
+    /** Whether the connection is most likely broken, though it is not closed yet. */
+    public boolean isSilent() {
+        return silence.compareTo(SILENT) >= 0;
+    }
+}

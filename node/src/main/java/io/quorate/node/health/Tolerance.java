@@ -1,0 +1,66 @@
+package io.quorate.node.health;
+
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VotingPower;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * How many faults a validator set tolerates (consensus.md, Powers and quorums). Voting power decides, so the numbers of
+ * validators hold for the worst case, in which the strongest ones fail.
+ *
+ * @param crashes how many validators may crash while blocks still become final
+ * @param liars how many validators may be Byzantine without conflicting final blocks
+ */
+public record Tolerance(ValidatorSet set, int crashes, int liars) {
+    public static Tolerance of(ValidatorSet set) {
+        long needed = set.total().leastQuorum().units();
+        VotingPower spare = new VotingPower(set.total().units() - needed);
+        return new Tolerance(set, within(set, spare), within(set, set.total().toleratedByzantine()));
+    }
+
+    /** How many of the strongest validators together have at most this power. */
+    private static int within(ValidatorSet set, VotingPower limit) {
+        List<VotingPower> strongest = set.validators().stream()
+                .map(Validator::power)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+        VotingPower power = VotingPower.NONE;
+        int count = 0;
+        while (count < strongest.size() && power.plus(strongest.get(count)).compareTo(limit) <= 0) {
+            power = power.plus(strongest.get(count++));
+        }
+        return count;
+    }
+
+    /** Whether the set tolerates no Byzantine validator. */
+    public boolean isPoor() {
+        return liars == 0;
+    }
+
+    /** One line for the operator. */
+    public String text(ValidatorNames names) {
+        String crash = crashes == 0
+                ? "nothing becomes final without " + indispensable(names) + ", and "
+                : "any " + crashes + " of these validators may crash, ";
+        if (liars > 0) {
+            // A Byzantine validator may also be silent, so at least as many may crash.
+            return crash + "or any " + liars + " of them lie";
+        }
+        return crash + (crashes == 0 ? "" : "but ")
+                + "no liar is tolerated: one validator that breaks the rules may halt or"
+                + " split the chain; four equal validators tolerate one";
+    }
+
+    /** The validators without which the others are no quorum. */
+    private String indispensable(ValidatorNames names) {
+        long needed = set.total().leastQuorum().units();
+        return set.validators().stream()
+                .filter(validator -> set.total().units() - validator.power().units() < needed)
+                .map(validator ->
+                        names.of(validator.key()) + " (power " + validator.power() + " of " + set.total() + ")")
+                .collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,212 @@
+package io.quorate.node.log;
+
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.chain.staking.EpochEnd;
+import io.quorate.node.health.ValidatorNames;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs consensus events for operators. A final block is one line; blocks within a tenth of a second share a line, so
+ * that fast blocks neither flood the log nor slow the replica.
+ */
+public final class LogObserver implements Observer {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.consensus");
+    private static final long LINE_INTERVAL_NANOS = 100_000_000;
+
+    private final ValidatorNames names;
+    private long lastNanos = System.nanoTime() - LINE_INTERVAL_NANOS;
+    private long blocks;
+    private long transactions;
+
+    public LogObserver(ValidatorNames names) {
+        this.names = names;
+    }
+
+    @Override
+    public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(
+                    "view {} led by {}, entered by {}",
+                    round,
+                    names.of(round.epoch(), leader),
+                    by.map(certificate -> certificate.kind().noun() + " of " + certificate.round())
+                            .orElse("the epoch's start"));
+        }
+    }
+
+    @Override
+    public void cast(Vote vote) {
+        LOG.debug("voted {}", vote.subject());
+    }
+
+    @Override
+    public void counted(Vote vote) {
+        if (LOG.isTraceEnabled()) {
+            LOG.trace("{} voted {}", names.of(vote.subject().round().epoch(), vote.validator()), vote.subject());
+        }
+    }
+
+    @Override
+    public void refused(Subject subject, String reason) {
+        LOG.error("refused to sign {}: {}", subject, reason);
+    }
+
+    @Override
+    public void silenced(Epoch epoch, String proof) {
+        LOG.error(
+                "another node runs with this validator's key: {}. This node signs nothing more in epoch {}, also after a"
+                        + " restart. Stop one of the two nodes; if the other one is gone, stop this one, run"
+                        + " 'quorate key protection resume', and start it again",
+                proof,
+                epoch);
+    }
+
+    @Override
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+        LOG.warn(
+                "view {}: the proposal of {} is invalid and was nullified: {}",
+                round,
+                names.of(round.epoch(), leader),
+                reason);
+    }
+
+    @Override
+    public void unproposable(Round round, Optional<TransactionId> culprit, String reason) {
+        LOG.error(
+                "view {}: this node's own block failed, which is a bug: {}; {}",
+                round,
+                reason,
+                culprit.map(id -> "transaction " + id + " is to blame and was dropped")
+                        .orElse("it proposes nothing"));
+    }
+
+    @Override
+    public void accused(Evidence evidence) {
+        LOG.warn(
+                "{} {} proven to have broken the rules in view {} ({}): {}; the evidence goes to all and on chain",
+                evidence.accused().stream()
+                        .map(accused -> names.of(evidence.round().epoch(), accused))
+                        .collect(Collectors.joining(", ")),
+                evidence.accused().size() == 1 ? "is" : "are",
+                evidence.round(),
+                evidence.misbehaviour().label(),
+                proof(evidence));
+    }
+
+    private static String proof(Evidence evidence) {
+        if (evidence instanceof Evidence.ConflictingVotes votes) {
+            return "it signed " + votes.first().subject() + " and "
+                    + votes.second().subject();
+        }
+        if (evidence instanceof Evidence.InvalidTransaction invalid) {
+            return "its block " + invalid.header().id().shortHex() + " holds the badly signed " + invalid.transaction();
+        }
+        if (evidence instanceof Evidence.ConflictingCertificates certificates) {
+            return "two certificates count them, " + certificates.first().subject() + " and "
+                    + certificates.second().subject();
+        }
+        return "the header of its block "
+                + evidence.votes().get(0).subject().block().shortHex() + " is over the limits";
+    }
+
+    private static void slashed(Block block, Map<String, String> fields) {
+        LOG.warn(
+                "block {} slashes {} for {} in view {}/{}: it loses {} of its stake, keeps {} and is {} (evidence {})",
+                block.height(),
+                part(fields, "name"),
+                part(fields, "reason"),
+                part(fields, "epoch"),
+                part(fields, "view"),
+                part(fields, "penalty"),
+                part(fields, "stake"),
+                part(fields, "status"),
+                part(fields, "evidence"));
+    }
+
+    /** validators.md, Faults: the last validator stays in the set, and the log must make this obvious. */
+    private static void kept(Block block, Map<String, String> fields) {
+        LOG.warn(
+                "block {}: {} is the last validator and STAYS IN THE SET although it is {}: an empty set could finalize"
+                        + " nothing. Bring in other validators (quorate validator join)",
+                block.height(),
+                part(fields, "name"),
+                part(fields, "reason"));
+    }
+
+    private static void epochEnded(Block block, Map<String, String> fields) {
+        String none = "0";
+        if (!none.equals(part(fields, "joined")) || !none.equals(part(fields, "left"))) {
+            LOG.info(
+                    "the validators change after {}: {} come, {} go; {} from now on, with power {}",
+                    block,
+                    part(fields, "joined"),
+                    part(fields, "left"),
+                    part(fields, "validators"),
+                    part(fields, "power"));
+        } else {
+            LOG.info(
+                    "epoch {} ends with {}: the same {} validators go on",
+                    part(fields, "epoch"),
+                    block,
+                    part(fields, "validators"));
+        }
+    }
+
+    private static String part(Map<String, String> fields, String name) {
+        return fields.getOrDefault(name, "?");
+    }
+
+    @Override
+    public void finalized(
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Application.Event> events,
+            Optional<Certificate> certificate) {
+        blocks++;
+        transactions += block.transactions().size();
+        long now = System.nanoTime();
+        if (now - lastNanos >= LINE_INTERVAL_NANOS) {
+            String before = blocks > 1 ? " (" + (blocks - 1) + " more before it)" : "";
+            LOG.info(
+                    "finalized {} {} with {} {}, {}{}",
+                    block.height(),
+                    block.id().shortHex(),
+                    transactions,
+                    transactions == 1 ? "transaction" : "transactions",
+                    certificate.isPresent() ? "view " + round : "through a later block",
+                    before);
+            lastNanos = now;
+            blocks = 0;
+            transactions = 0;
+        }
+        for (Application.Event event : events) {
+            if (event.name().equals(EvidenceRules.VALIDATOR_SLASHED)) {
+                slashed(block, event.fields());
+            } else if (event.name().equals(EpochEnd.VALIDATOR_KEPT)) {
+                kept(block, event.fields());
+            } else if (event.name().equals(EpochEnd.EPOCH_ENDED)) {
+                epochEnded(block, event.fields());
+            } else {
+                LOG.debug("{} {}", event.name(), event.fields());
+            }
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorate.node.log;
+
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.health.Tolerance;
+import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.transport.Transport;
+import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.ValidatorSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** The first lines of a node's log: its name and chain, its validators, and whether it votes. */
+public final class StartupLog {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    private StartupLog() {}
+
+    public static void write(
+            NodeConfig config, ValidatorSet set, ValidatorNames names, SignatureScheme votes, VotingKeys validator) {
+        Genesis genesis = config.genesis();
+        Tolerance tolerance = Tolerance.of(set);
+        LOG.info("this is {}, on chain {} ({})", config.identity().name(), genesis.name(), genesis.chain());
+        LOG.info(
+                "validators: {} with power {}; a quorum is {}; signatures {} by {}",
+                set.size(),
+                set.total(),
+                set.total().leastQuorum(),
+                votes.id(),
+                SignatureSchemes.library(votes.id()));
+        LOG.atLevel(tolerance.isPoor() ? Level.WARN : Level.INFO).log(tolerance.text(names));
+        validator
+                .in(set)
+                .or(() -> validator.held().stream().findFirst())
+                .ifPresentOrElse(
+                        signer -> LOG.info(
+                                set.indexOf(signer.publicKey()).isPresent()
+                                        ? "votes with validator key {}"
+                                        : "holds validator key {}, and votes only once the validator set names it: see quorate validator status",
+                                signer.publicKey().brief()),
+                        () -> LOG.info("follows the chain without voting"));
+    }
+
+    /** Says what the node does without, although it starts. */
+    public static void writeOmissions(NodeConfig config, PeerId own) {
+        if (Transport.BEST.equals(Transport.NIO) && "Linux".equals(System.getProperty("os.name"))) {
+            LOG.warn(
+                    "native libraries do not load from {}, so signatures and TLS are slower: name a writable directory"
+                            + " without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR",
+                    System.getProperty("java.io.tmpdir"));
+        }
+        config.network().bootnodes().stream()
+                .filter(address -> address.endsWith(own.text()))
+                .forEach(address -> LOG.info(
+                        "bootnode {} has this node's own key and is not dialled: if this machine is a copy of that"
+                                + " one, give it a new base path and keys of its own",
+                        address));
+    }
+}

@@ -1,0 +1,203 @@
+package io.quorate.node.metrics;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.health.LeaderClocks;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.ValidatorNames;
+import io.quorate.node.health.VotingActivity;
+import io.quorate.node.p2p.connection.Traffic;
+import io.quorate.protocol.codec.MessageKind;
+import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.port.SigningJournal;
+import io.quorate.protocol.types.Validator;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.storage.blocks.PendingWrite;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Connects the node's parts to its metrics, by an observer and by wrappers that count and time. */
+public final class Instrumentation implements AutoCloseable {
+    private static final String JOURNAL = "the signing journal";
+
+    private final NodeMetrics metrics;
+    private final ValidatorNames names;
+    private final Map<MessageKind, long[]> reported = new EnumMap<>(MessageKind.class);
+    private final long[] transport = new long[2];
+    private final long[] dropped = new long[2];
+    private long repeated;
+
+    public Instrumentation(ValidatorNames names, Path disk) {
+        this.names = names;
+        this.metrics = new NodeMetrics(disk);
+    }
+
+    /** Registers the validators of a new set, so that their missed votes are counted from zero. */
+    public void validatorsChanged(ValidatorSet set) {
+        names.of(set).forEach(metrics::validatorKnown);
+    }
+
+    public NodeMetrics metrics() {
+        return metrics;
+    }
+
+    public Observer observer() {
+        return new MetricsObserver(metrics, System::nanoTime, names);
+    }
+
+    /** Wraps the journal to time its syncs, and to show its writes in {@code pending}. */
+    public SigningJournal timed(SigningJournal journal, PendingWrite pending) {
+        return new SigningJournal() {
+            private boolean dirty;
+
+            @Override
+            public void recover(Consumer<Entry> reader) {
+                journal.recover(reader);
+            }
+
+            @Override
+            public void append(Entry entry) {
+                dirty = true;
+                pending.run(JOURNAL, () -> journal.append(entry));
+            }
+
+            @Override
+            public void sync() {
+                if (dirty) {
+                    long begin = System.nanoTime();
+                    pending.run(JOURNAL, journal::sync);
+                    metrics.synced(Duration.ofNanos(System.nanoTime() - begin));
+                    dirty = false;
+                }
+            }
+
+            @Override
+            public boolean isFull() {
+                return journal.isFull();
+            }
+
+            @Override
+            public void replace(List<Entry> live) {
+                pending.run(JOURNAL, () -> journal.replace(live));
+            }
+        };
+    }
+
+    /** Wraps the signature scheme to count verifications. */
+    public SignatureScheme counted(SignatureScheme scheme) {
+        return new SignatureScheme() {
+            @Override
+            public String id() {
+                return scheme.id();
+            }
+
+            @Override
+            public List<SignatureScheme> members() {
+                return scheme.members();
+            }
+
+            @Override
+            public int publicKeyLength() {
+                return scheme.publicKeyLength();
+            }
+
+            @Override
+            public int signatureLength() {
+                return scheme.signatureLength();
+            }
+
+            @Override
+            public int seedLength() {
+                return scheme.seedLength();
+            }
+
+            @Override
+            public boolean isCanonicalKey(PublicKey key) {
+                return scheme.isCanonicalKey(key);
+            }
+
+            @Override
+            public boolean verify(PublicKey key, byte[] message, Signature signature) {
+                metrics.signaturesVerified(scheme.id(), 1);
+                return scheme.verify(key, message, signature);
+            }
+
+            @Override
+            public Signer signer(byte[] seed) {
+                return scheme.signer(seed);
+            }
+        };
+    }
+
+    /** Reports which validators of a set vote, and for how long the others have not. Call from one thread only. */
+    public void report(ValidatorSet set, VotingActivity activity) {
+        Map<String, Duration> silence = new TreeMap<>();
+        set.validators()
+                .forEach(validator -> silence.put(
+                        names.of(validator.key()),
+                        activity.silence(validator.key()).orElse(Duration.ZERO)));
+        metrics.silence(silence);
+        List<Validator> active = set.validators().stream()
+                .filter(validator -> activity.isActive(validator.key()))
+                .toList();
+        metrics.activeParticipants(
+                active.size(),
+                active.stream()
+                        .mapToLong(validator -> validator.power().units())
+                        .sum());
+    }
+
+    /** Reports which clocks are wrong. Call from one thread only. */
+    public void report(LeaderClocks.Offsets clocks) {
+        Map<String, Duration> ahead = new TreeMap<>();
+        clocks.others().forEach((validator, offset) -> ahead.put(names.of(validator), offset));
+        metrics.clockOffset(clocks.own());
+        metrics.validatorClocks(ahead);
+    }
+
+    /** Reports whether this node signs. Call from one thread only. */
+    public void report(NodeSigning signing) {
+        metrics.signing(signing);
+    }
+
+    /** Adds the network traffic since the last call. Call from one thread only. */
+    public void report(Traffic traffic) {
+        for (MessageKind kind : MessageKind.values()) {
+            long[] before = reported.computeIfAbsent(kind, k -> new long[2]);
+            long[] now = {traffic.in(kind), traffic.out(kind)};
+            metrics.networkBytes("in", kind.label(), now[0] - before[0]);
+            metrics.networkBytes("out", kind.label(), now[1] - before[1]);
+            reported.put(kind, now);
+        }
+        long[] now = {traffic.transportIn(), traffic.transportOut()};
+        metrics.networkBytes("in", "transport", now[0] - transport[0]);
+        metrics.networkBytes("out", "transport", now[1] - transport[1]);
+        System.arraycopy(now, 0, transport, 0, 2);
+    }
+
+    /** Adds the messages dropped since the last call, given the totals. Call from one thread only. */
+    public void reportDropped(long byVerifiers, long byReplica) {
+        metrics.messagesDropped("verifier", byVerifiers - dropped[0]);
+        metrics.messagesDropped("replica", byReplica - dropped[1]);
+        dropped[0] = byVerifiers;
+        dropped[1] = byReplica;
+    }
+
+    /** Adds the duplicate messages received since the last call, given the total. Call from one thread only. */
+    public void reportRepeated(long total) {
+        metrics.gossipDuplicates(total - repeated);
+        repeated = total;
+    }
+
+    @Override
+    public void close() {
+        metrics.close();
+    }
+}

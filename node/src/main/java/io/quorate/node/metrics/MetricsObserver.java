@@ -1,0 +1,243 @@
+package io.quorate.node.metrics;
+
+import io.quorate.chain.slashing.EvidenceRules;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.memory.BoundedMap;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.Observer;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VoteKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * Updates {@link NodeMetrics} from the replica's events. Used by the replica's thread only. Keeps a bounded number of rounds,
+ * proposals and transactions.
+ */
+public final class MetricsObserver implements Observer {
+    /** A time without finality counts as a standstill from this length on (consensus.md, Standstill). */
+    private static final Duration STANDSTILL = Duration.ofSeconds(10);
+
+    /** How many rounds late a vote may arrive before it counts as missing. */
+    private static final int GRACE_ROUNDS = 8;
+
+    private static final int MAX_PROPOSALS = 1_024;
+    private static final int MAX_TRANSACTIONS = 100_000;
+
+    private static final int MAX_FAULTS = 4_096;
+
+    private final NodeMetrics metrics;
+    private final LongSupplier nanos;
+    private final Names names;
+
+    private final NavigableMap<Round, RoundVotes> rounds = new TreeMap<>();
+    private final Map<BlockId, Long> proposals = BoundedMap.ofNewest(MAX_PROPOSALS);
+    private final Map<TransactionId, Long> submissions = BoundedMap.ofNewest(MAX_TRANSACTIONS);
+    private final Map<Fault, Long> faults = BoundedMap.ofNewest(MAX_FAULTS);
+    private long enteredAt;
+    private Optional<Round> current = Optional.empty();
+    private long lastFinality;
+
+    /**
+     * Creates an observer that updates these metrics.
+     *
+     * @param nanos a monotonic clock, in nanoseconds
+     * @param names labels of validators
+     */
+    public MetricsObserver(NodeMetrics metrics, LongSupplier nanos, Names names) {
+        this.metrics = metrics;
+        this.nanos = nanos;
+        this.names = names;
+        this.lastFinality = nanos.getAsLong();
+    }
+
+    /** Looks up the labels of validators. */
+    public interface Names {
+        /** The label of the validator at an index of an epoch's set. */
+        String of(Epoch epoch, ValidatorIndex index);
+
+        /** The label of the validator with a key; the same as by its index. */
+        String of(PublicKey key);
+    }
+
+    private record Fault(String reason, String validator, String period) {}
+
+    /** The leader of a round, the validators whose votes arrived, and those that signed its certificates. */
+    private static final class RoundVotes {
+        final ValidatorIndex leader;
+        final TreeSet<ValidatorIndex> voters = new TreeSet<>();
+        final TreeSet<ValidatorIndex> signers = new TreeSet<>();
+        int setSize;
+
+        RoundVotes(ValidatorIndex leader) {
+            this.leader = leader;
+        }
+    }
+
+    @Override
+    public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+        long now = nanos.getAsLong();
+        current.ifPresent(left -> metrics.roundDuration.record(Duration.ofNanos(now - enteredAt)));
+        enteredAt = now;
+        current = Optional.of(round);
+        metrics.roundsStarted.increment();
+        rounds.put(round, new RoundVotes(leader));
+        while (rounds.size() > GRACE_ROUNDS) {
+            countMissingVotes(rounds.pollFirstEntry());
+        }
+    }
+
+    /**
+     * Counts the validators whose vote is missing in a past round. Rounds with fewer than two voters are skipped: this replica
+     * did not receive their votes, for example while it caught up.
+     */
+    private void countMissingVotes(Map.Entry<Round, RoundVotes> past) {
+        RoundVotes votes = past.getValue();
+        if (votes.voters.size() < 2) {
+            return;
+        }
+        for (int i = 0; i < votes.setSize; i++) {
+            ValidatorIndex index = new ValidatorIndex(i);
+            if (!votes.voters.contains(index) && !votes.signers.contains(index)) {
+                metrics.votesMissing.add(1, names.of(past.getKey().epoch(), index));
+            }
+        }
+    }
+
+    @Override
+    public void proposed(Round round, ValidatorIndex leader, Block block) {
+        proposals.putIfAbsent(block.id(), nanos.getAsLong());
+    }
+
+    /** Votes that arrive after the quorum are not missing either. */
+    @Override
+    public void heard(Vote vote) {
+        RoundVotes votes = rounds.get(vote.subject().round());
+        if (votes != null) {
+            votes.voters.add(vote.validator());
+        }
+    }
+
+    @Override
+    public void counted(Vote vote) {
+        heard(vote);
+        Long proposed = proposals.get(vote.subject().block());
+        if (proposed != null && vote.subject().kind() == VoteKind.NOTARIZE) {
+            metrics.votePropagation.record(Duration.ofNanos(nanos.getAsLong() - proposed));
+        }
+    }
+
+    @Override
+    public void certified(Certificate certificate) {
+        RoundVotes votes = rounds.get(certificate.round());
+        if (votes == null) {
+            return;
+        }
+        Signers signers = certificate.signers();
+        votes.setSize = signers.setSize();
+        for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
+            votes.signers.add(new ValidatorIndex(i));
+        }
+        if (certificate.kind() == VoteKind.NULLIFY) {
+            metrics.skippedViews.add(1, names.of(certificate.round().epoch(), votes.leader));
+        }
+    }
+
+    @Override
+    public void invalid(Round round, ValidatorIndex leader, Block block, String reason) {
+        metrics.invalidProposals.add(1, names.of(round.epoch(), leader));
+    }
+
+    /** consensus.md, Persist before send: a vote that contradicts the journal is not signed. */
+    @Override
+    public void refused(Subject subject, String reason) {
+        metrics.refusedVotes.increment();
+    }
+
+    @Override
+    public void accused(Evidence evidence) {
+        Epoch epoch = evidence.round().epoch();
+        for (ValidatorIndex accused : evidence.accused()) {
+            countFault(
+                    evidence.misbehaviour().label(),
+                    names.of(epoch, accused),
+                    epoch.toString(),
+                    evidence.round().view().toString());
+        }
+    }
+
+    /** Counts a fault by its penalty on chain, for nodes that never received the evidence. */
+    private void countPenalty(Map<String, String> fields) {
+        countFault(
+                fields.getOrDefault("reason", ""),
+                names.of(PublicKey.fromHex(fields.getOrDefault("key", ""))),
+                fields.getOrDefault("epoch", ""),
+                fields.getOrDefault("view", ""));
+    }
+
+    /** Counts a fault once, even if both its evidence and its penalty are seen. */
+    private void countFault(String reason, String validator, String epoch, String view) {
+        // validators.md, Faults: invalid proposals count once per validator and round, other faults once
+        // per epoch
+        String period = reason.equals(Misbehaviour.INVALID_PROPOSAL.label()) ? epoch + "/" + view : epoch;
+        if (faults.putIfAbsent(new Fault(reason, validator, period), nanos.getAsLong()) == null) {
+            metrics.byzantine.add(1, reason);
+        }
+    }
+
+    @Override
+    public void submitted(TransactionId id, Optional<Refusal> refusal) {
+        if (refusal.isEmpty()) {
+            submissions.putIfAbsent(id, nanos.getAsLong());
+        }
+    }
+
+    @Override
+    public void finalized(
+            Round round,
+            Block block,
+            List<TransactionResult> receipts,
+            List<Event> events,
+            Optional<Certificate> certificate) {
+        long now = nanos.getAsLong();
+        metrics.roundsCompleted.increment();
+        Duration since = Duration.ofNanos(now - lastFinality);
+        if (since.compareTo(STANDSTILL) >= 0) {
+            metrics.partitionRecovery.record(since);
+        }
+        lastFinality = now;
+        events.stream()
+                .filter(event -> event.name().equals(EvidenceRules.VALIDATOR_SLASHED))
+                .forEach(event -> countPenalty(event.fields()));
+        Long proposed = proposals.remove(block.id());
+        if (proposed != null) {
+            metrics.finalityLatency.record(Duration.ofNanos(now - proposed));
+        }
+        for (Transaction transaction : block.transactions()) {
+            Long submitted = submissions.remove(transaction.id());
+            if (submitted != null) {
+                metrics.transactionLatency.record(Duration.ofNanos(now - submitted));
+            }
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.node.metrics;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.quorate.node.http.HostNames;
+import io.quorate.node.http.HttpAnswer;
+import io.quorate.node.http.HttpHead;
+import io.quorate.node.http.HttpLimits;
+import io.quorate.node.http.HttpServer;
+import io.quorate.node.http.HttpService;
+import io.quorate.node.http.PortTakenException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/** Serves {@code GET /metrics} on its own port. Scrapes run on a separate thread, not on the I/O thread. Thread-safe. */
+public final class MetricsServer implements AutoCloseable {
+    private static final String PATH = "/metrics";
+    private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+    private static final int PORTS_TRIED = 100;
+    private static final HttpLimits LIMITS =
+            new HttpLimits(1, 1_024, 64, Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(30));
+
+    private final HttpServer.Listening http;
+    private final ThreadPoolExecutor scraper;
+
+    private MetricsServer(HttpServer.Listening http, ThreadPoolExecutor scraper) {
+        this.http = http;
+        this.scraper = scraper;
+    }
+
+    /**
+     * Starts a server at exactly this address.
+     *
+     * @param shedding the number by which the share of other machines is divided now
+     * @throws PortTakenException if the port is in use
+     * @throws IOException if it cannot listen there for another reason
+     */
+    public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, IntSupplier shedding)
+            throws IOException {
+        ThreadPoolExecutor scraper =
+                new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(task, "metrics-scrape");
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        scraper.allowCoreThreadTimeOut(true);
+        try {
+            return new MetricsServer(
+                    HttpServer.start(
+                            "metrics-io",
+                            1,
+                            bind,
+                            LIMITS,
+                            new Service(
+                                    new SharedReading<>(
+                                            scraper, () -> scrape.get().getBytes(StandardCharsets.UTF_8)),
+                                    shedding)),
+                    scraper);
+        } catch (IOException e) {
+            scraper.shutdownNow();
+            throw e;
+        }
+    }
+
+    /**
+     * Starts a server on the first free port from this one on, so that several nodes on one machine can use the default.
+     * {@link #address()} returns the port.
+     *
+     * @throws PortTakenException if none of the next {@value #PORTS_TRIED} is free
+     * @throws IOException if it cannot listen there for another reason
+     */
+    public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, IntSupplier shedding)
+            throws IOException {
+        for (int port = first.getPort(); ; port++) {
+            try {
+                return start(new InetSocketAddress(first.getAddress(), port), scrape, shedding);
+            } catch (PortTakenException e) {
+                if (port == 65_535 || port >= first.getPort() + PORTS_TRIED) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    public InetSocketAddress address() {
+        return http.address();
+    }
+
+    @Override
+    public void close() {
+        http.close();
+        scraper.shutdownNow();
+    }
+
+    private record Service(SharedReading<byte[]> metrics, IntSupplier shedding) implements HttpService {
+        @Override
+        public Optional<HttpAnswer> refuse(HttpHead head) {
+            if (!head.path().equals(PATH)) {
+                return Optional.of(HttpAnswer.text(HttpResponseStatus.NOT_FOUND, "nothing here: GET " + PATH));
+            }
+            if (head.local().isLoopbackAddress() && !HostNames.isOwn(head)) {
+                // DNS rebinding: a web page whose domain was pointed at this machine.
+                return Optional.of(HttpAnswer.text(
+                        HttpResponseStatus.FORBIDDEN,
+                        "metrics are served here as localhost only: have a proxy set the Host header to that"));
+            }
+            return head.method().equals(HttpMethod.GET)
+                    ? Optional.empty()
+                    : Optional.of(HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, PATH + " takes GET only")
+                            .with("Allow", "GET"));
+        }
+
+        @Override
+        public int readPrice() {
+            return 10; // a twentieth of a core
+        }
+
+        @Override
+        public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
+            try {
+                return metrics.next().thenApply(text -> HttpAnswer.of(HttpResponseStatus.OK, CONTENT_TYPE, text));
+            } catch (RejectedExecutionException e) {
+                return CompletableFuture.completedFuture(
+                        HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the node is stopping"));
+            }
+        }
+    }
+}

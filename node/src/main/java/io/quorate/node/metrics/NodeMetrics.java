@@ -1,0 +1,338 @@
+package io.quorate.node.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorate.chain.slashing.Slash;
+import io.quorate.node.health.DiskHealth;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.protocol.types.PeerFault;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/**
+ * All metrics of a node, named as in operations.md, Metrics. Thread-safe. Every method is cheap enough for the replica's thread.
+ */
+public final class NodeMetrics implements AutoCloseable {
+    /** Maximum number of series per metric: a series for every validator of the largest set would be too many for a scrape. */
+    private static final int LABEL_CAP = 128;
+
+    private static final Duration[] BUCKETS = {
+        Duration.ofMillis(1),
+        Duration.ofNanos(2_500_000),
+        Duration.ofMillis(5),
+        Duration.ofMillis(10),
+        Duration.ofMillis(25),
+        Duration.ofMillis(50),
+        Duration.ofMillis(100),
+        Duration.ofMillis(250),
+        Duration.ofMillis(500),
+        Duration.ofSeconds(1),
+        Duration.ofMillis(2_500),
+        Duration.ofSeconds(5),
+        Duration.ofSeconds(10),
+        Duration.ofSeconds(30),
+        Duration.ofSeconds(60)
+    };
+
+    private final PrometheusMeterRegistry registry = emptyRegistry();
+    private final JvmGcMetrics collections = new JvmGcMetrics();
+
+    final Timer roundDuration = histogram("consensus.round.duration", "Time from entering a round to leaving it");
+    final Timer finalityLatency =
+            histogram("finality.latency", "Time from first seeing a block's proposal to its being final");
+    final Timer transactionLatency =
+            histogram("transaction.latency", "Time from a client's submission to this node until it is final");
+    final Timer votePropagation =
+            histogram("vote.propagation", "Time from first seeing a proposal to counting a notarize vote for it");
+    final Timer partitionRecovery = histogram(
+            "partition.recovery.duration", "Length of each time without finality of 10 s or more, once it is over");
+    private final Timer storageSync = histogram("storage.sync", "Time to make writes durable");
+
+    final Counter roundsStarted = counter("consensus.rounds.started", "Rounds that were entered");
+    final Counter roundsCompleted = counter("consensus.rounds.completed", "Rounds whose block became final");
+    private final Counter gossipDuplicates = counter(
+            "gossip.duplicates", "Votes, certificates and evidence received that added nothing to what was held");
+
+    final LabelledCounter invalidProposals =
+            labelled("consensus.invalid.proposals", "Proposals found invalid, by who proposed them", "proposer");
+    final LabelledCounter byzantine = labelled(
+                    "byzantine.nodes.detected", "Proven faults of validators, by what they did", "reason")
+            .startingAtZero(Arrays.stream(Slash.Reason.values())
+                    .map(Slash.Reason::label)
+                    .toArray(String[]::new));
+    final LabelledCounter skippedViews = labelled(
+            "consensus.skipped.views", "Views that were skipped by a nullification, by who led them", "leader");
+    final LabelledCounter votesMissing = labelled(
+            "consensus.vote.missing", "Rounds in which a validator's vote was never heard, by validator", "validator");
+    final Counter refusedVotes = counter(
+            "consensus.refused.votes", "Votes that were not cast, as the journal holds one that contradicts them");
+    private final LabelledCounter networkBytes = new LabelledCounter(
+            registry,
+            "network.bytes",
+            "Bytes to and from peers, by direction and kind of message",
+            List.of("direction", "message"),
+            LABEL_CAP);
+    private final LabelledCounter bans = labelled("peer.bans", "Peers that were banned, by why", "reason")
+            .startingAtZero(Arrays.stream(PeerFault.values())
+                    .map(peerFault -> peerFault.name().toLowerCase(Locale.ROOT))
+                    .toArray(String[]::new));
+    private final LabelledCounter dropped = labelled(
+                    "messages.dropped", "Messages of peers that a full queue of this node had no room for", "queue")
+            .startingAtZero("verifier", "replica");
+    private final LabelledCounter verifications = labelled(
+                    "signature.verifications", "Signatures that were verified, by scheme", "scheme")
+            .startingAtZero("ed25519");
+
+    private final AtomicInteger participants = new AtomicInteger();
+    private final AtomicLong activePower = new AtomicLong();
+    private final MultiGauge signing = MultiGauge.builder("consensus.signing")
+            .description("1 while this validator signs votes; 0 while it does not, with the reason")
+            .register(registry);
+    private final MultiGauge silence = MultiGauge.builder("consensus.validator.silence")
+            .description("Time for which a validator has not voted while others did; 0 if it votes")
+            .baseUnit("seconds")
+            .register(registry);
+    private final MultiGauge validatorClocks = MultiGauge.builder("validator.clock.offset")
+            .description("How far a validator's clock is ahead of most validators', by the blocks that it proposes")
+            .baseUnit("seconds")
+            .register(registry);
+    private volatile double clockOffsetSeconds;
+
+    /**
+     * Registers all metrics but the {@linkplain #show levels}.
+     *
+     * @param disk a directory on the disk that the node writes to
+     */
+    public NodeMetrics(Path disk) {
+        registerOwnGauges();
+        bindMachine(disk);
+    }
+
+    private static PrometheusMeterRegistry emptyRegistry() {
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        // "promtool check metrics" rejects these names, and process_cpu_usage has the same information.
+        registry.config()
+                .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
+                .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
+        return registry;
+    }
+
+    /** Registers the gauges whose values other parts of the node know. Call once, when these parts exist. */
+    public void show(Levels levels) {
+        gauge("finality.height", "Height of the highest final block", levels.finalityHeight());
+        gauge("consensus.epoch", "The current epoch", levels.epoch());
+        gauge("consensus.view", "The current view within the epoch", levels.view());
+        gauge(
+                "consensus.quorum.size",
+                "Least number of validators that is a quorum of the current set",
+                levels.quorumSize());
+        gauge("consensus.quorum.power", "Least voting power that is a quorum of the current set", levels.quorumPower());
+        gauge(
+                "consensus.inactive.validators",
+                "Validators that lead less because they led too few of their blocks",
+                levels.inactiveValidators());
+        gauge("mempool.transactions", "Transactions that are pending", levels.mempoolTransactions());
+        bytes("mempool.bytes", "Bytes of the transactions that are pending", levels.mempoolBytes());
+        bytes("consensus.memory.usage.bytes", "Java heap in use, of the whole node", levels.memoryBytes());
+        bytes(
+                "unverified.bytes",
+                "Bytes of messages and requests that wait to be verified and used",
+                levels.unverifiedBytes());
+        peers("inbound", levels.inboundPeers());
+        peers("outbound", levels.outboundPeers());
+    }
+
+    /** Registers the gauges of the disk's health. Call once. */
+    public void showDisk(Supplier<DiskHealth> disk) {
+        gauge(
+                "storage.damaged.files",
+                "Files of the database in which damage or an I/O error was found",
+                () -> disk.get().damage().size());
+        gauge(
+                "storage.stall.seconds",
+                "Time for which a stalled disk has blocked the current write; 0 if it is not stalled",
+                () -> disk.get()
+                        .currentStall()
+                        .map(stall -> stall.duration().toSeconds())
+                        .orElse(0L));
+    }
+
+    private void registerOwnGauges() {
+        gauge(
+                "consensus.active.participants",
+                "Validators of the current set whose votes reach this node",
+                participants::get);
+        gauge(
+                "consensus.active.power",
+                "Voting power of the validators of the current set whose votes reach this node",
+                activePower::get);
+        Gauge.builder("clock.offset", () -> clockOffsetSeconds)
+                .description("How far this machine's clock is ahead of most validators'")
+                .baseUnit("seconds")
+                .register(registry);
+    }
+
+    private void bindMachine(Path disk) {
+        new JvmMemoryMetrics().bindTo(registry);
+        new JvmThreadMetrics().bindTo(registry);
+        new ClassLoaderMetrics().bindTo(registry);
+        collections.bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        new FileDescriptorMetrics().bindTo(registry);
+        new UptimeMetrics().bindTo(registry);
+        new DiskSpaceMetrics(disk.toFile()).bindTo(registry);
+    }
+
+    private Timer histogram(String name, String help) {
+        return Timer.builder(name)
+                .description(help)
+                .serviceLevelObjectives(BUCKETS)
+                .register(registry);
+    }
+
+    private Counter counter(String name, String help) {
+        return Counter.builder(name).description(help).register(registry);
+    }
+
+    private LabelledCounter labelled(String name, String help, String label) {
+        return new LabelledCounter(registry, name, help, List.of(label), LABEL_CAP);
+    }
+
+    private void gauge(String name, String help, DoubleSupplier value) {
+        Gauge.builder(name, value::getAsDouble).description(help).register(registry);
+    }
+
+    private void bytes(String name, String help, DoubleSupplier value) {
+        Gauge.builder(name, value::getAsDouble)
+                .description(help)
+                .baseUnit("bytes")
+                .register(registry);
+    }
+
+    private void peers(String direction, DoubleSupplier value) {
+        Gauge.builder("network.peers", value::getAsDouble)
+                .description("Connected peers, by who connected")
+                .tag("direction", direction)
+                .register(registry);
+    }
+
+    public String scrape() {
+        synchronized (registry) {
+            return registry.scrape();
+        }
+    }
+
+    /** Replaces the series of a gauge. A scrape meanwhile would find some twice, and fail. */
+    private void replace(MultiGauge gauge, List<MultiGauge.Row<?>> rows) {
+        synchronized (registry) {
+            gauge.register(rows, true);
+        }
+    }
+
+    /** Writes were made durable in this time. */
+    public void synced(Duration duration) {
+        storageSync.record(duration);
+    }
+
+    /** A validator is in the set: its counters start at zero. */
+    public void validatorKnown(String validator) {
+        votesMissing.add(0, validator);
+        skippedViews.add(0, validator);
+    }
+
+    /** Number and total voting power of the validators whose votes reach this node. */
+    public void activeParticipants(int count, long power) {
+        participants.set(count);
+        activePower.set(power);
+    }
+
+    /** Bytes were sent to peers ({@code out}) or received from them ({@code in}). */
+    public void networkBytes(String direction, String message, long count) {
+        networkBytes.add((double) count, direction, message);
+    }
+
+    /** Peers sent votes, certificates or evidence that this node had already. */
+    public void gossipDuplicates(long count) {
+        gossipDuplicates.increment((double) count);
+    }
+
+    public void peerBanned(String reason) {
+        bans.add(1, reason);
+    }
+
+    /** Messages of peers were dropped because a queue was full. */
+    public void messagesDropped(String queue, long count) {
+        dropped.add((double) count, queue);
+    }
+
+    public void signaturesVerified(String scheme, long count) {
+        verifications.add((double) count, scheme);
+    }
+
+    /** Whether this node signs votes. A node that is no validator has no such metric. */
+    public void signing(NodeSigning state) {
+        String reason = state == NodeSigning.SIGNING ? "" : state.name().toLowerCase(Locale.ROOT);
+        replace(
+                signing,
+                state == NodeSigning.NO_VALIDATOR
+                        ? List.of()
+                        : List.of(MultiGauge.Row.of(Tags.of("reason", reason), state == NodeSigning.SIGNING ? 1 : 0)));
+    }
+
+    /** How far this machine's clock is ahead of most validators'. */
+    public void clockOffset(Duration ahead) {
+        clockOffsetSeconds = seconds(ahead);
+    }
+
+    /** How far the clocks of other validators are ahead of most, by name. */
+    public void validatorClocks(Map<String, Duration> ahead) {
+        replace(validatorClocks, rows(ahead));
+    }
+
+    /** For how long each validator has not voted while others did, by name. */
+    public void silence(Map<String, Duration> times) {
+        replace(silence, rows(times));
+    }
+
+    private static List<MultiGauge.Row<?>> rows(Map<String, Duration> byValidator) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        byValidator.entrySet().stream()
+                .limit(LABEL_CAP)
+                .forEach(entry ->
+                        rows.add(MultiGauge.Row.of(Tags.of("validator", entry.getKey()), seconds(entry.getValue()))));
+        return rows;
+    }
+
+    private static double seconds(Duration time) {
+        return time.getSeconds() + time.getNano() / 1e9;
+    }
+
+    @Override
+    public void close() {
+        collections.close();
+        registry.close();
+    }
+}

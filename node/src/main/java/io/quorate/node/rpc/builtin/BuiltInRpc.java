@@ -1,0 +1,39 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.ModuleRpc;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.Transaction;
+import java.util.List;
+
+/** The RPC methods of the built-in modules. */
+public final class BuiltInRpc implements ModuleRpc {
+    private final NodeService node;
+    private final InstanceKeys keys;
+    private final RevealGate gate;
+
+    /** Creates methods that sign with these keys. */
+    public BuiltInRpc(NodeService node, InstanceKeys keys) {
+        this.node = node;
+        this.keys = keys;
+        this.gate = new RevealGate(node);
+    }
+
+    @Override
+    public List<Object> methods(StateReads reads, SignedCalls calls) {
+        InstanceCalls instances = new InstanceCalls(node, keys);
+        return List.of(
+                new RegisterMethods(node, reads, keys, calls),
+                new VoteMethods(instances, calls),
+                new DecisionMethods(instances, calls, keys.account(), reads, gate),
+                new StateMethods(node, reads),
+                new ValueMethods(reads, keys.account(), calls));
+    }
+
+    @Override
+    public void check(Transaction transaction) throws RpcException {
+        gate.check(transaction);
+    }
+}

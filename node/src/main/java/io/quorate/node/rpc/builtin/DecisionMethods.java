@@ -1,0 +1,244 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.chain.module.Operation;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.ledger.ballots.BallotRule;
+import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Electorate;
+import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.rpc.methods.SignedCalls.Executed;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The methods {@code system.quorum.open}, {@code .commit} and {@code .reveal} (ledger.md, Decisions). The node signs with its own or
+ * its instances' keys. Clients compute the commitment of a secret ballot themselves, so the node learns the value and the nonce only
+ * when they are revealed.
+ */
+final class DecisionMethods {
+    private final InstanceCalls instances;
+    private final SignedCalls calls;
+    private final Signer account;
+    private final StateReads reads;
+    private final RevealGate gate;
+
+    DecisionMethods(InstanceCalls instances, SignedCalls calls, Signer account, StateReads reads, RevealGate gate) {
+        this.instances = instances;
+        this.calls = calls;
+        this.account = account;
+        this.reads = reads;
+        this.gate = gate;
+    }
+
+    private record Opening(
+            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
+            String decision,
+
+            @Doc("open electorate: this many instances may vote, the first ones that do; or give instances")
+            @Values(min = 1, max = Electorate.MAX_SIZE, fallback = "" + DecisionRules.DEFAULT_TOTAL)
+            Optional<Integer> totalInstances,
+
+            @Doc("listed electorate: ids of the instances that may vote") @Values(min = 1, max = Electorate.MAX_SIZE)
+            Optional<List<InstanceId>> instances,
+
+            @Doc("what a result needs")
+            @Values(
+                    oneOf = {"majority", "supermajority", "groups"},
+                    fallback = "majority")
+            String quorum,
+
+            @Doc("how votes are weighted; stake and effective need instances")
+            @Values(
+                    oneOf = {"equal", "stake", "effective"},
+                    fallback = "equal")
+            String weighting,
+
+            @Doc("secret: votes are committed first and revealed later")
+            @Values(
+                    oneOf = {"open", "secret"},
+                    fallback = "open")
+            String ballot,
+
+            @Doc("of an open ballot: the block time at which voting ends") @Values(min = 0)
+            Optional<BlockTime> deadlineMillis,
+
+            @Doc("of a secret ballot: the block time at which commits end and reveals begin") @Values(min = 0)
+            Optional<BlockTime> commitDeadlineMillis,
+
+            @Doc("of a secret ballot: the block time at which reveals end") @Values(min = 0)
+            Optional<BlockTime> revealDeadlineMillis,
+
+            @Doc("groups of instances, such as one for each organisation; with the quorum groups") @Values(min = 1)
+            Optional<List<Group>> groups,
+
+            @Doc("how many groups a value needs; default: all") @Values(min = 1)
+            Optional<Integer> minGroups,
+
+            @Doc("how many votes for the value make a group count; default: 1") @Values(min = 1)
+            Optional<Integer> perGroup) {}
+
+    private record InstanceId(@Values(min = 1, max = 64) String text) {}
+
+    private record Group(@Values(min = 1) List<InstanceId> instances) {}
+
+    @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true)
+    @Doc("Opens a decision with explicit rules, signed by this node's account; answers with the decision.")
+    CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
+        if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
+            throw Arguments.invalid("totalInstances", "contradicts instances: give one of them");
+        }
+        boolean grouped = opening.groups().isPresent();
+        boolean listed =
+                opening.instances().isPresent() || opening.totalInstances().isPresent();
+        refuse("groups", grouped && listed, "contradicts instances and totalInstances: give one of them");
+        refuse("minGroups", !grouped && opening.minGroups().isPresent(), "belongs to groups");
+        refuse("perGroup", !grouped && opening.perGroup().isPresent(), "belongs to groups");
+        BallotRule ballot = ballot(opening);
+        Electorate electorate = Arguments.valid(grouped ? "groups" : "instances", () -> electorate(opening));
+        Weighting weighting = Weighting.valueOf(opening.weighting().toUpperCase(Locale.ROOT));
+        QuorumKind quorum = QuorumKind.valueOf(opening.quorum().toUpperCase(Locale.ROOT));
+        DecisionRules rules = Arguments.valid(
+                grouped || quorum == QuorumKind.GROUPS ? "quorum" : "weighting",
+                () -> new DecisionRules(electorate, quorum, weighting, ballot));
+        // Checks one parameter at a time, so that the error names the right one.
+        String topic = opening.decision();
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
+        Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
+        return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
+    }
+
+    private static Electorate electorate(Opening opening) {
+        if (opening.groups().isPresent()) {
+            List<List<String>> groups = opening.groups().get().stream()
+                    .map(group ->
+                            group.instances().stream().map(InstanceId::text).toList())
+                    .toList();
+            return new Electorate.Grouped(
+                    groups,
+                    opening.minGroups().orElse(groups.size()),
+                    opening.perGroup().orElse(1));
+        }
+        return opening.instances()
+                .<Electorate>map(listed -> new Electorate.Listed(
+                        listed.stream().map(InstanceId::text).toList()))
+                .orElseGet(() -> new Electorate.Open(opening.totalInstances().orElse(DecisionRules.DEFAULT_TOTAL)));
+    }
+
+    private static BallotRule ballot(Opening opening) throws RpcException {
+        Optional<BlockTime> commits = opening.commitDeadlineMillis();
+        Optional<BlockTime> reveals = opening.revealDeadlineMillis();
+        if (opening.ballot().equals("open")) {
+            refuse("commitDeadlineMillis", commits.isPresent(), "belongs to a secret ballot");
+            refuse("revealDeadlineMillis", reveals.isPresent(), "belongs to a secret ballot");
+            return new BallotRule.Open(opening.deadlineMillis());
+        }
+        refuse("deadlineMillis", opening.deadlineMillis().isPresent(), "belongs to an open ballot");
+        refuse("commitDeadlineMillis", commits.isEmpty(), "is required of a secret ballot");
+        refuse("revealDeadlineMillis", reveals.isEmpty(), "is required of a secret ballot");
+        return Arguments.valid(
+                "revealDeadlineMillis", () -> new BallotRule.Secret(commits.orElseThrow(), reveals.orElseThrow()));
+    }
+
+    private static void refuse(String parameter, boolean wrong, String problem) throws RpcException {
+        if (wrong) {
+            throw Arguments.invalid(parameter, problem);
+        }
+    }
+
+    @RpcFunction(
+            value = "system.quorum.commit",
+            errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
+            signed = true)
+    @Doc("Takes an instance's commitment in a secret ballot, signed with the key that this node created for it;"
+            + " answers with the decision. Make the commitment yourself, and keep the value and the nonce until"
+            + " the commit deadline has passed.")
+    CompletableFuture<RpcAnswer<Changed>> commit(
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
+            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
+            @Doc("BLAKE3 over the vote and a nonce, as ledger.md says") Hash commitment,
+            Arguments call)
+            throws RpcException {
+        CommonFields.checkInstance(instanceId);
+        Operation operation =
+                Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instanceId, decision, commitment));
+        return calls.send(instances.prepare(instanceId, operation), done -> done)
+                .thenCompose(sent -> changed(decision, sent, call.caller()));
+    }
+
+    @RpcFunction(
+            value = "system.quorum.reveal",
+            errors = {
+                ErrorCode.RATE_LIMITED,
+                ErrorCode.NO_INSTANCE_KEY,
+                ErrorCode.STALE,
+                ErrorCode.NOT_FOUND,
+                ErrorCode.TOO_EARLY
+            },
+            signed = true)
+    @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
+            + " until a block at or after the commit deadline is final.")
+    CompletableFuture<RpcAnswer<Changed>> reveal(
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
+            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
+            @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096) String value,
+            @Doc("the nonce of the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES)
+                    Bytes nonce,
+            Arguments call)
+            throws RpcException {
+        // Checks one parameter at a time, so that the error names the right one.
+        CommonFields.checkInstance(instanceId);
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(decision));
+        Operation operation =
+                Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instanceId, decision, value, nonce));
+        gate.check(decision);
+        return calls.send(instances.prepare(instanceId, operation), done -> done)
+                .thenCompose(sent -> changed(decision, sent, call.caller()));
+    }
+
+    private CompletableFuture<RpcAnswer<Changed>> changed(String topic, RpcAnswer<Executed> sent, Caller caller) {
+        if (!(sent instanceof RpcAnswer.Result<Executed> written)) {
+            return CompletableFuture.completedFuture(
+                    new RpcAnswer.Failure<>(((RpcAnswer.Failure<Executed>) sent).error()));
+        }
+        Executed done = written.value();
+        StateReads.Query<Changed> query = (state, asOf) -> {
+            DecisionView decision = new LedgerQueries(state)
+                    .decision(topic, asOf.timeMillis())
+                    .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
+            return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id(), asOf);
+        };
+        // Whatever becomes of the read, the caller must learn that the write took effect.
+        return reads.read(ReadOptions.from(done.height()), caller, query)
+                .thenApply(read -> read instanceof RpcAnswer.Failure<Changed> failure
+                        ? new RpcAnswer.Failure<>(new RpcError(
+                                failure.error().code(),
+                                "the transaction succeeded in block " + done.height()
+                                        + ", but the decision could not be read afterwards: ask system.get_state",
+                                written.errorData()))
+                        : new RpcAnswer.Result<>(((RpcAnswer.Result<Changed>) read).value(), written.errorData()));
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.runtime.NodeService;
+import java.util.Optional;
+
+/** Finds the keys with which the node signs for instances of the module "quorum". */
+public record InstanceCalls(NodeService node, InstanceKeys keys) {
+    /**
+     * Adds the key of an instance to an operation. This is slow if the key has to be read and decrypted first.
+     *
+     * @throws RpcException if the node has no such key
+     */
+    SignedCalls.Ready prepare(String instance, Operation operation) throws RpcException {
+        Optional<Signer> key = keys.find(instance);
+        if (key.isPresent()) {
+            return new SignedCalls.Ready(Optional.of(instance), key.get(), operation);
+        }
+        boolean elsewhere =
+                new LedgerQueries(node.blocks().state()).instance(instance).isPresent();
+        throw RpcError.of(
+                        ErrorCode.NO_INSTANCE_KEY,
+                        elsewhere
+                                ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
+                                        + " where it was registered, or sign the transaction yourself"
+                                : "instance \"" + instance
+                                        + "\" is not registered: do that first (system.register, or quorate register)")
+                .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
+                .asException();
+    }
+}

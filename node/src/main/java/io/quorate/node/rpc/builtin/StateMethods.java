@@ -1,0 +1,108 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.DecisionJson;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Instance;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.api.rpc.LedgerAnswers.Totals;
+import io.quorate.api.text.Quoted;
+import io.quorate.api.text.QuotedName;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.ledger.LedgerQueries.InstanceView;
+import io.quorate.ledger.Summary;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.BlockTime;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The method {@code system.get_state}: a decision, an instance, or a summary of the ledger. */
+final class StateMethods {
+    private static final int PAGE = DecisionJson.PAGE;
+
+    private final NodeService node;
+    private final StateReads reads;
+
+    StateMethods(NodeService node, StateReads reads) {
+        this.node = node;
+        this.reads = reads;
+    }
+
+    @RpcFunction(
+            value = "system.get_state",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
+            + " ledger.")
+    CompletableFuture<RpcAnswer<State>> state(
+            @Doc("the decision's topic") @Values(min = 1, max = 128) Optional<String> decision,
+            @Doc("the instance") @Values(min = 1, max = 64) Optional<String> instanceId,
+            @Doc("the first vote, commitment and elector, or decision, to list")
+                    @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
+                    int offset,
+            @Doc("how many votes, or decisions, to list, at most " + PAGE)
+                    @Values(min = 0, max = PAGE, fallback = "" + PAGE)
+                    int limit,
+            ReadOptions options,
+            Arguments call) {
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            LedgerQueries queries = new LedgerQueries(state);
+            Optional<DecisionView> found = Optional.empty();
+            if (decision.isPresent()) {
+                found = Optional.of(decision(queries, decision.get(), asOf.timeMillis()));
+            }
+            Optional<Instance> instance = Optional.empty();
+            if (instanceId.isPresent()) {
+                instance = Optional.of(instance(queries, instanceId.get(), found));
+            }
+            return new State(
+                    asOf.height(),
+                    asOf,
+                    found.map(view -> DecisionJson.of(view, offset, limit)),
+                    instance,
+                    decision.isPresent() || instanceId.isPresent()
+                            ? Optional.empty()
+                            : Optional.of(summary(queries, asOf.timeMillis(), offset, limit)));
+        });
+    }
+
+    private static DecisionView decision(LedgerQueries queries, String topic, BlockTime now) throws RpcException {
+        return queries.decision(topic, now).orElseThrow(() -> RpcException.notFound("no decision " + Quoted.of(topic)));
+    }
+
+    private static Instance instance(LedgerQueries queries, String id, Optional<DecisionView> decision)
+            throws RpcException {
+        InstanceView instance = queries.instance(id)
+                .orElseThrow(() -> RpcException.notFound("no instance \"" + QuotedName.shown(id) + "\" is registered"));
+        return new Instance(
+                instance.id(),
+                instance.publicKey(),
+                instance.height(),
+                instance.transaction(),
+                decision.flatMap(view -> view.votes().stream()
+                        .filter(vote -> vote.instance().equals(id))
+                        .map(DecisionJson.VoteJson::of)
+                        .findFirst()));
+    }
+
+    private Totals summary(LedgerQueries queries, BlockTime now, long offset, int limit) {
+        Summary counts = queries.summary();
+        return new Totals(
+                node.genesis().name(),
+                node.genesis().chain(),
+                counts.decisions(),
+                counts.decided(),
+                counts.instances(),
+                counts.keys(),
+                queries.latestDecisions(now, offset, limit).stream()
+                        .map(DecisionJson.Line::of)
+                        .toList());
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.Value;
+import io.quorate.api.rpc.LedgerAnswers.Written;
+import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Operation;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.LedgerQueries.ValueView;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.ledger.values.KvResult;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.protocol.types.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The methods {@code kv.get} and {@code kv.put} of the key-value store. Writes are signed by the node's account. */
+final class ValueMethods {
+    private static final String KEY = "the key, up to 256 bytes of UTF-8";
+
+    private final StateReads reads;
+    private final Signer account;
+    private final SignedCalls calls;
+
+    ValueMethods(StateReads reads, Signer account, SignedCalls calls) {
+        this.reads = reads;
+        this.account = account;
+        this.calls = calls;
+    }
+
+    @RpcFunction(
+            value = "kv.get",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @Doc("The value of a key.")
+    CompletableFuture<RpcAnswer<Value>> get(
+            @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
+        return reads.read(options, call.caller(), (state, asOf) -> {
+            ValueView found = new LedgerQueries(state)
+                    .value(key)
+                    .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(key) + " has no value"));
+            return new Value(key, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
+        });
+    }
+
+    private static Optional<String> text(byte[] bytes) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString());
+        } catch (CharacterCodingException e) {
+            return Optional.empty();
+        }
+    }
+
+    @RpcFunction(value = "kv.put", signed = true)
+    @Doc("Sets the value of a key, signed by this node's account; the first writer of a key owns it.")
+    CompletableFuture<RpcAnswer<Written>> put(
+            @Doc(KEY) @Values(min = 1, max = 256) String key,
+            @Doc("the value, up to 32768 bytes of UTF-8") String value)
+            throws RpcException {
+        Bytes bytes = Bytes.of(value.getBytes(StandardCharsets.UTF_8));
+        // Checks one parameter at a time, so that the error names the right one.
+        var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(key, Optional.empty()));
+        Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(key, bytes, Optional.empty()));
+        return calls.send(
+                account,
+                operation,
+                done -> new Written(
+                        key,
+                        ((KvResult.Put) KvResult.decode(done.result().toBytes())).created(),
+                        done.height(),
+                        done.id()));
+    }
+}

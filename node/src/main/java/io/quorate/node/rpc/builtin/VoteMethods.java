@@ -1,0 +1,151 @@
+package io.quorate.node.rpc.builtin;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.LedgerAnswers.BatchResult;
+import io.quorate.api.rpc.LedgerAnswers.VoteError;
+import io.quorate.api.rpc.LedgerAnswers.VoteOfBatch;
+import io.quorate.api.rpc.LedgerAnswers.Voted;
+import io.quorate.chain.module.Operation;
+import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.quorum.QuorumResult;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.JsonRpc;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.rpc.methods.SignedCalls.CircuitOpen;
+import io.quorate.node.rpc.methods.SignedCalls.Executed;
+import io.quorate.node.rpc.methods.SignedCalls.Failed;
+import io.quorate.node.rpc.methods.SignedCalls.Outcome;
+import io.quorate.node.rpc.methods.SignedCalls.Prepared;
+import io.quorate.protocol.types.TransactionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The methods {@code system.quorum.vote} and {@code system.batch.process}: votes that the node signs for its instances. */
+final class VoteMethods {
+    private static final int MAX_VOTES = 100;
+
+    /** Maximum total length of the decided values in the response to a batch, so that the response always fits. */
+    private static final int MAX_DECIDED_BYTES = 1 << 20;
+
+    /** Maximum length of a character in JSON, as an escape sequence. */
+    private static final int MAX_CHARACTER_BYTES = 6;
+
+    private final InstanceCalls instances;
+    private final SignedCalls calls;
+
+    VoteMethods(InstanceCalls instances, SignedCalls calls) {
+        this.instances = instances;
+        this.calls = calls;
+    }
+
+    private record Ballot(
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64)
+            String instanceId,
+
+            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
+            String decision,
+
+            @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096)
+            String value,
+
+            @Doc("size of an open electorate")
+            @Values(min = 1, max = Rules.MAX_TOTAL, fallback = "the decision's own number, else " + Rules.DEFAULT_TOTAL)
+            Optional<Integer> totalInstances) {}
+
+    @RpcFunction(
+            value = "system.quorum.vote",
+            errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
+            signed = true)
+    @Doc("Casts an instance's vote on a decision, signed with the key that this node created for it.")
+    CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
+        return calls.send(List.of(prepare(ballot)))
+                .thenApply(outcomes -> outcomes.get(0) instanceof CircuitOpen
+                        ? new RpcAnswer.Result<>(votedOf(outcomes.get(0)))
+                        : SignedCalls.answer(outcomes.get(0), VoteMethods::votedOf));
+    }
+
+    @RpcFunction(value = "system.batch.process", unsafe = true)
+    @Doc("Casts several votes at the same time, in one block where they fit; each counts or fails by itself.")
+    CompletableFuture<RpcAnswer<BatchResult>> batch(
+            @Doc("1 to " + MAX_VOTES + " votes, each as the parameters of system.quorum.vote")
+                    @Values(min = 1, max = MAX_VOTES)
+                    List<Ballot> votes) {
+        // All keys are loaded first, which may be slow. The timeouts of the votes start only when they are sent.
+        return calls.send(votes.stream().map(this::prepareOrFail).toList()).thenApply(VoteMethods::batchResult);
+    }
+
+    private Prepared prepare(Ballot ballot) throws RpcException {
+        // Checks one parameter at a time, so that the error names the right one.
+        CommonFields.checkInstance(ballot.instanceId());
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(ballot.decision()));
+        Operation operation = Arguments.valid(
+                "value",
+                () -> new QuorumOperation.CastVote(
+                        ballot.instanceId(), ballot.decision(), ballot.value(), ballot.totalInstances()));
+        return instances.prepare(ballot.instanceId(), operation);
+    }
+
+    private Prepared prepareOrFail(Ballot ballot) {
+        try {
+            return prepare(ballot);
+        } catch (RpcException e) {
+            return new Failed(e.error());
+        } catch (RuntimeException e) {
+            return new Failed(JsonRpc.internal(e));
+        }
+    }
+
+    private static RpcAnswer<BatchResult> batchResult(List<Outcome> outcomes) {
+        List<VoteOfBatch> results = new ArrayList<>();
+        int remaining = MAX_DECIDED_BYTES;
+        for (Outcome outcome : outcomes) {
+            VoteOfBatch result = voteOfBatchOf(outcome);
+            remaining -= result.vote().finalDecision().orElse("").length() * MAX_CHARACTER_BYTES;
+            results.add(remaining < 0 ? new VoteOfBatch(result.vote().withoutDecision(), result.error()) : result);
+        }
+        List<String> ids = results.stream()
+                .flatMap(result -> result.vote().txId().stream())
+                .map(TransactionId::toString)
+                .toList();
+        return new RpcAnswer.Result<>(new BatchResult(results), Map.of("txIds", ids));
+    }
+
+    private static Voted votedOf(Outcome outcome) {
+        Optional<Executed> done = outcome instanceof Executed executed ? Optional.of(executed) : Optional.empty();
+        Optional<QuorumResult.Voted> vote = done.map(executed ->
+                (QuorumResult.Voted) QuorumResult.decode(executed.result().toBytes()));
+        Optional<String> reason = outcome instanceof Failed failed
+                ? Optional.of(failed.error().message())
+                : Optional.of(SignedCalls.OPEN_CIRCUIT).filter(text -> done.isEmpty());
+        return new Voted(
+                done.isPresent(),
+                vote.filter(QuorumResult.Voted::quorumReached).isPresent(),
+                vote.flatMap(QuorumResult.Voted::finalDecision),
+                vote.flatMap(QuorumResult.Voted::closedWithoutResult).map(Enum::name),
+                vote.map(QuorumResult.Voted::voteCount).orElse(0),
+                vote.map(QuorumResult.Voted::quorum),
+                done.map(Executed::height),
+                done.map(Executed::id),
+                reason);
+    }
+
+    private static VoteOfBatch voteOfBatchOf(Outcome outcome) {
+        return new VoteOfBatch(
+                votedOf(outcome),
+                outcome instanceof Failed failed ? Optional.of(voteErrorOf(failed.error())) : Optional.empty());
+    }
+
+    private static VoteError voteErrorOf(RpcError error) {
+        return new VoteError(error.code().number(), error.message(), error.details());
+    }
+}

@@ -1,0 +1,231 @@
+package io.quorate.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.node.config.Chains;
+import io.quorate.node.metrics.Instrumentation;
+import io.quorate.node.metrics.InstrumentationTest;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Signers;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.Vote;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A validator that is connected and does not vote must not pass for healthy. */
+class VotingActivityTest {
+    private static final Signature SIGNATURE = Signature.of(new byte[64]);
+
+    private final ValidatorSet set = Chains.load("local4").validators();
+    private Round entered = Round.GENESIS;
+    private long nanos = Long.MAX_VALUE - 1_000;
+    private final VotingActivity activity =
+            new VotingActivity(epoch -> Optional.of(set), Duration.ofSeconds(1), () -> nanos);
+
+    private void pass(Duration time) {
+        nanos += time.toNanos();
+    }
+
+    private void vote(Round round, int... voters) {
+        if (round.isAfter(entered)) {
+            entered = round;
+            activity.entered(round, new ValidatorIndex(0), Optional.empty());
+        }
+        for (int voter : voters) {
+            activity.counted(new Vote(Subject.nullify(round), new ValidatorIndex(voter), SIGNATURE));
+        }
+    }
+
+    private Optional<Duration> silence(int validator) {
+        return activity.silence(set.get(new ValidatorIndex(validator)).key());
+    }
+
+    @Test
+    void aValidatorIsSilentWhenOthersVoteOnWithoutIt() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        for (int view = 2; view <= 20; view++) {
+            pass(Duration.ofSeconds(1));
+            vote(Round.of(1, view), 0, 1, 2);
+        }
+        assertThat(silence(3)).contains(Duration.ofSeconds(19));
+        assertThat(silence(0)).isEmpty();
+
+        vote(Round.of(1, 20), 3);
+        assertThat(silence(3)).isEmpty();
+    }
+
+    @Test
+    void silenceLastsOverTheEndOfAnEpoch() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        vote(Round.of(1, 2), 0, 1, 2);
+        pass(Duration.ofSeconds(20));
+        vote(Round.of(2, 1), 0, 1, 2);
+
+        assertThat(silence(3)).contains(Duration.ofSeconds(20));
+    }
+
+    /** The votes of a halted chain are old, those of its living validators too. */
+    @Test
+    void whoVotedInTheLastViewOfAHaltedChainIsNotSilent() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        pass(Duration.ofSeconds(1));
+        vote(Round.of(1, 2), 0, 1);
+        pass(Duration.ofMinutes(5));
+
+        assertThat(silence(0)).isEmpty();
+        assertThat(silence(1)).isEmpty();
+        assertThat(silence(2)).contains(Duration.ofSeconds(301));
+    }
+
+    /** A node that catches up on a halted chain gets the votes of its last view first, and old certificates after them. */
+    @Test
+    void anOldVoteThatComesLateMakesNobodySilent() {
+        vote(Round.of(1, 9), 0, 1);
+        vote(Round.of(1, 2), 0, 1, 2);
+        pass(Duration.ofMinutes(5));
+
+        assertThat(silence(0)).isEmpty();
+        assertThat(silence(2)).isPresent();
+    }
+
+    @Test
+    void inViewsOfHalfAMinuteALateVoteIsNoSilence() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        pass(Duration.ofSeconds(30));
+        vote(Round.of(1, 2), 0, 1, 2);
+        pass(Duration.ofSeconds(2));
+
+        assertThat(silence(3)).isEmpty();
+    }
+
+    @Test
+    void aValidatorThatNeverVotedIsSilentSinceTheOthersBegan() {
+        Signers signers = Signers.none(4)
+                .with(new ValidatorIndex(0))
+                .with(new ValidatorIndex(1))
+                .with(new ValidatorIndex(2));
+        activity.certified(
+                new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
+        assertThat(silence(3)).isEmpty();
+        pass(Duration.ofSeconds(16));
+
+        assertThat(silence(3)).contains(Duration.ofSeconds(16));
+        assertThat(silence(2)).isEmpty();
+    }
+
+    private PeerSummary peer(int validator, long silentSeconds) {
+        return new PeerSummary(
+                new PeerId("12D3" + validator),
+                "somewhere",
+                true,
+                Optional.empty(),
+                key(validator),
+                Duration.ofSeconds(silentSeconds),
+                0,
+                0,
+                0,
+                0);
+    }
+
+    private Optional<PublicKey> key(int validator) {
+        return Optional.of(set.get(new ValidatorIndex(validator)).key());
+    }
+
+    private String scrape(ValidatorSet current) {
+        try (Instrumentation instruments = InstrumentationTest.instruments()) {
+            instruments.report(current, activity);
+            return instruments.metrics().scrape();
+        }
+    }
+
+    @Test
+    void onAHaltedChainOnlyThoseThatAreStillHeardAreActive() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        assertThat(scrape(set)).contains("consensus_active_participants 4.0");
+
+        pass(Duration.ofSeconds(11));
+        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0), Progress.STALLED);
+
+        assertThat(scrape(set))
+                .contains(
+                        "consensus_active_participants 2.0",
+                        "consensus_active_power " + set.total().units() / 2 + ".0");
+    }
+
+    @Test
+    void aValidatorThatLeftIsNotActive() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+
+        assertThat(scrape(Chains.load("dev").validators())).contains("consensus_active_participants 1.0");
+    }
+
+    @Test
+    void aNodeThatIsCutOffAccusesNobody() {
+        vote(Round.of(1, 1), 0, 1, 2, 3);
+        vote(Round.of(1, 2), 0);
+        pass(Duration.ofSeconds(38));
+
+        activity.connected(List.of(peer(1, 38)), key(0), Progress.STALLED);
+        assertThat(silence(1)).isEmpty();
+
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
+        assertThat(silence(1)).isPresent();
+        assertThat(scrape(set)).contains("consensus_active_participants 1.0");
+    }
+
+    @Test
+    void theSignersOfOldCertificatesAreNotActiveOnAHaltedChain() {
+        Signers signers = Signers.none(4)
+                .with(new ValidatorIndex(0))
+                .with(new ValidatorIndex(1))
+                .with(new ValidatorIndex(2));
+        activity.certified(
+                new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
+
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
+        assertThat(scrape(set)).contains("consensus_active_participants 2.0");
+
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
+        assertThat(scrape(set)).contains("consensus_active_participants 3.0");
+    }
+
+    @Test
+    void theCertificatesThatANodeCaughtUpOnMakeNobodyActive() {
+        Signers signers = Signers.none(4).with(new ValidatorIndex(3));
+        activity.certified(new Certificate(Subject.nullify(Round.of(1, 1)), signers, List.of(SIGNATURE)));
+        vote(Round.of(1, 900), 0, 1, 2);
+
+        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
+
+        assertThat(scrape(set)).contains("consensus_active_participants 3.0");
+    }
+
+    @Test
+    void aVoteInALaterRoundMakesNobodySilent() {
+        vote(Round.of(1, 1), 0, 1, 2);
+        activity.counted(new Vote(Subject.nullify(Round.of(1, 50)), new ValidatorIndex(3), SIGNATURE));
+        pass(Duration.ofSeconds(20));
+
+        assertThat(List.of(silence(0), silence(1), silence(2), silence(3))).containsOnly(Optional.empty());
+    }
+
+    @Test
+    void aNodeThatIsLeftBehindAccusesNobody() {
+        vote(Round.of(1, 1), 0, 1, 2);
+        pass(Duration.ofSeconds(25));
+
+        activity.connected(List.of(peer(1, 0), peer(3, 0)), key(0), Progress.LEFT_BEHIND);
+
+        assertThat(silence(3)).isEmpty();
+        assertThat(scrape(set)).contains("consensus_active_participants 0.0");
+    }
+}

@@ -1,0 +1,40 @@
+package io.quorate.node.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.node.config.Chains;
+import io.quorate.node.health.ValidatorNames;
+import io.quorate.protocol.types.Genesis;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+public class InstrumentationTest {
+    public static Instrumentation instruments() {
+        Genesis dev = Chains.load("dev");
+        ValidatorNames names =
+                new ValidatorNames(dev, epoch -> Optional.of(dev.validators()), () -> key -> Optional.empty());
+        return new Instrumentation(names, Path.of("."));
+    }
+
+    @Test
+    void theNumberOfDuplicatesIsAddedAsADifference() {
+        try (Instrumentation instruments = instruments()) {
+            instruments.reportRepeated(3);
+            instruments.reportRepeated(5);
+            assertThat(instruments.metrics().scrape()).contains("gossip_duplicates_total 5.0");
+        }
+    }
+
+    @Test
+    void theNumberOfDroppedMessagesIsAddedAsADifference() {
+        try (Instrumentation instruments = instruments()) {
+            assertThat(instruments.metrics().scrape()).contains("messages_dropped_total{queue=\"replica\"} 0.0");
+            instruments.reportDropped(3, 0);
+            instruments.reportDropped(5, 1);
+            assertThat(instruments.metrics().scrape())
+                    .contains("messages_dropped_total{queue=\"verifier\"} 5.0")
+                    .contains("messages_dropped_total{queue=\"replica\"} 1.0");
+        }
+    }
+}

@@ -1,0 +1,680 @@
+package io.quorate.storage.blocks;
+
+import io.quorate.crypto.hash.Hash;
+import io.quorate.protocol.checkpoint.StateLog;
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateIndex;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionId;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.View;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.Records;
+import io.quorate.storage.Records.HeadMark;
+import io.quorate.storage.rocks.Column;
+import io.quorate.storage.rocks.Database;
+import io.quorate.storage.rocks.DatabaseDamage;
+import io.quorate.storage.rocks.RocksLimits;
+import io.quorate.storage.snapshot.StoreRestorer;
+import io.quorate.storage.state.RecentState;
+import io.quorate.storage.state.StateView;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Stores the finalized chain and its state in RocksDB. Each commit is one write batch; one sync makes all earlier
+ * commits durable.
+ *
+ * <p>If the machine crashes, unsynced commits may be lost: a commit is lost completely, and with all later ones. See
+ * {@link BlockStore} for threads. Reading a damaged value throws a {@link StorageException} that tells the operator
+ * what to do, and shows in {@link #damage}.
+ */
+public final class RocksBlockStore implements BlockStore, AutoCloseable {
+    static final byte[] CHAIN = "chain".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] HEAD = "head".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] OLDEST = "oldest".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] RECLAIMED = "reclaimed".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] ORIGIN = "origin".getBytes(StandardCharsets.US_ASCII);
+
+    /** operations.md, Memory and the virtual machine: changed state is written when it takes this much memory. */
+    private static final long CHECKPOINT_BYTES = Math.max(1, Long.getLong("quorate.stateBufferKiB", 80 << 10)) << 10;
+
+    /** The columns with one entry for each block, by its height. */
+    private static final List<Column> BY_HEIGHT =
+            List.of(Column.BLOCKS, Column.RECEIPTS, Column.EVENTS, Column.CERTIFICATES);
+
+    /** No key of a column whose keys are hashes is greater. */
+    private static final byte[] LAST_HASH = lastHash();
+
+    /** Number of old blocks that are removed in one write batch. */
+    private static final int REMOVAL_BATCH = 64;
+
+    /** Number of blocks that are not final and are read at a time. */
+    private static final int UNFINAL_PAGE = 64;
+
+    private static final String WRITE_TARGET = "the database";
+
+    private final Database database;
+    private final PendingWrite pendingWrite = new PendingWrite();
+    private final StateIndex index;
+    private final RecentState recent;
+
+    /** Empty if the store is read-only. */
+    private final Optional<SyncedHeight> synced;
+
+    private volatile Optional<Head> head;
+    private volatile Height oldest;
+    /** The oldest epoch whose certificates are kept. */
+    private Epoch archived;
+
+    private boolean unsynced;
+    private Consumer<Commit> listener = commit -> {};
+
+    /** Below this height, the space of removed blocks is free. */
+    private Height reclaimed;
+
+    private volatile Optional<Removed> unreclaimed;
+
+    /** Blocks below a height are removed. Their space can be freed once no view of the database sees them. */
+    private record Removed(Height below, BooleanSupplier unseen) {}
+
+    /** @param checked the same store as it was read before, whose state need not be recovered again */
+    private RocksBlockStore(
+            BasePath base, Database database, StateIndex index, boolean writable, Optional<RocksBlockStore> checked) {
+        this.database = database;
+        this.index = index;
+        this.head = readHead();
+        this.unsynced = head.isPresent();
+        this.oldest = read(Column.META, OLDEST, Records::height).orElse(Height.ZERO);
+        this.reclaimed = read(Column.META, RECLAIMED, Records::height).orElse(Height.ZERO);
+        this.unreclaimed = removed();
+        this.archived = BlockStore.ifReadable(
+                        () -> certificates(Round.GENESIS, 1).stream().findFirst())
+                .map(certificate -> certificate.round().epoch())
+                .or(() -> head.map(held -> held.epoch().epoch()))
+                .orElse(Epoch.ZERO);
+        SyncedHeight.read(base.database()).ifPresent(this::checkNotLost);
+        this.recent = checked.filter(before -> before.headId().equals(headId()))
+                .map(before -> new RecentState(database, before.recent))
+                .orElseGet(this::recoverState);
+        this.synced = writable ? Optional.of(SyncedHeight.open(base.database())) : Optional.empty();
+    }
+
+    private Optional<BlockId> headId() {
+        return head.map(last -> last.block().id());
+    }
+
+    /** Makes the state after the head from the last checkpoint and the log, and compares its root with the header. */
+    private RecentState recoverState() {
+        Optional<BlockHeader> header = head.map(held -> held.block().header());
+        try {
+            RecentState state = new RecentState(
+                    database, index, header.map(BlockHeader::height).orElse(Height.ZERO), CHECKPOINT_BYTES);
+            if (header.isPresent() && !index.hasRoot(state::get, header.get().stateRoot())) {
+                throw database.damaged(
+                        "its state is not that after block " + header.get().height());
+            }
+            return state;
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw database.damaged("its newest state: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Opens or creates the store of a base path. A store that is refused is not changed.
+     *
+     * @param chain the hash of the genesis file
+     * @param index what the application can make anew of its state
+     * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
+     */
+    public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+        return open(base, chain, limits, index, findReadOnly(base, chain, limits, index));
+    }
+
+    /**
+     * The same for a caller that has made its own checks first.
+     *
+     * @param checked what {@link #findReadOnly} gave; it is closed
+     */
+    public static RocksBlockStore open(
+            BasePath base, ChainId chain, RocksLimits limits, StateIndex index, Optional<RocksBlockStore> checked) {
+        checked.ifPresent(RocksBlockStore::close);
+        base.create();
+        Database database = Database.open(base.database(), base.libraryFallback(), limits);
+        try {
+            checkChain(base, database, chain);
+            return new RocksBlockStore(base, database, index, true, checked);
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Opens the store of a stopped node without changing it. Writes fail.
+     *
+     * @throws StorageException if there is none, it holds another chain, is damaged, or cannot be read
+     */
+    public static RocksBlockStore openReadOnly(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+        return findReadOnly(base, chain, limits, index)
+                .orElseThrow(() -> new StorageException(
+                        "base path " + base.root() + " holds no chain: name that of a node that ran"));
+    }
+
+    /** Like {@link #openReadOnly}; empty if the base path has no store. */
+    public static Optional<RocksBlockStore> findReadOnly(
+            BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
+        if (StoreRestorer.isPossible(base)) {
+            refuseRemains(base);
+            return Optional.empty();
+        }
+        Database database = Database.openReadOnly(base.database(), base.libraryFallback(), limits);
+        try {
+            if (database.get(Column.META, CHAIN).isPresent()) {
+                checkChain(base, database, chain);
+            }
+            return Optional.of(new RocksBlockStore(base, database, index, false, Optional.empty()));
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    /** A new store must not destroy what is left of a damaged one. */
+    public static void refuseRemains(BasePath base) {
+        String[] data =
+                base.database().toFile().list((directory, name) -> name.endsWith(".sst") || name.endsWith(".log"));
+        if (StoreRestorer.isPossible(base) && data != null && data.length > 0) {
+            throw new StorageException("the database " + base.database()
+                    + " has data but no file CURRENT: move that directory away, and try again");
+        }
+    }
+
+    @Override
+    public Optional<Head> head() {
+        return head;
+    }
+
+    @Override
+    public Height oldest() {
+        return oldest;
+    }
+
+    @Override
+    public Optional<Block> block(Height height) {
+        Optional<Block> newest =
+                head.map(Head::block).filter(block -> block.height().equals(height));
+        // Of the blocks before a snapshot, only some headers are here.
+        return newest.isPresent()
+                ? newest
+                : read(Column.BLOCKS, Records.key(height), bytes -> block(height, bytes))
+                        .filter(block ->
+                                block.transactions().size() == block.header().transactionCount());
+    }
+
+    @Override
+    public Optional<BlockHeader> header(Height height) {
+        Optional<BlockHeader> newest = head.map(known -> known.block().header())
+                .filter(header -> header.height().equals(height));
+        return newest.isPresent() ? newest : read(Column.BLOCKS, Records.key(height), bytes -> header(height, bytes));
+    }
+
+    @Override
+    public Optional<Block> block(BlockId id) {
+        return read(Column.IDS, id.hash().toBytes(), Records::height).flatMap(this::block);
+    }
+
+    @Override
+    public Optional<List<TransactionResult>> receipts(Height height) {
+        return read(Column.RECEIPTS, Records.key(height), StoredForms::receipts);
+    }
+
+    @Override
+    public List<Application.Event> events(Height height) {
+        return read(Column.EVENTS, Records.key(height), EventRecords::decode).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Certificate> finalization(Height height) {
+        return read(Column.CERTIFICATES, Records.key(height), StoredForms::certificate);
+    }
+
+    @Override
+    public Optional<Certificate> finalizationFrom(Height height) {
+        return database.from(Column.CERTIFICATES, Records.key(height), 1).stream()
+                .map(bytes -> decode(Column.CERTIFICATES, bytes, StoredForms::certificate))
+                .findFirst();
+    }
+
+    @Override
+    public List<Certificate> certificates(Round from, int limit) {
+        return database.from(Column.ARCHIVE, Records.key(from), limit).stream()
+                .map(bytes -> decode(Column.ARCHIVE, bytes, StoredForms::certificate))
+                .toList();
+    }
+
+    @Override
+    public Optional<Location> locate(TransactionId id) {
+        return read(Column.TRANSACTIONS, id.hash().toBytes(), Records::location);
+    }
+
+    @Override
+    public Optional<EpochStart> epoch(Epoch epoch) {
+        return read(Column.EPOCHS, Records.key(epoch), bytes -> Records.epochStart(epoch, bytes));
+    }
+
+    @Override
+    public List<Receipt.Step> origin() {
+        return read(Column.META, ORIGIN, StoredForms::steps).orElse(List.of());
+    }
+
+    @Override
+    public ReadableState state() {
+        return recent::get;
+    }
+
+    @Override
+    public StateView snapshot() {
+        if (head.isEmpty()) {
+            throw new IllegalStateException("there is no state before genesis");
+        }
+        return recent.view();
+    }
+
+    /**
+     * Gives {@code reader} a snapshot of the state after the head, on another thread, once it is written. Unlike that of
+     * {@link #snapshot}, it may stay open for long: it takes no memory. Call it from the thread that commits.
+     */
+    public void snapshotOnDisk(Consumer<StateView> reader) {
+        pendingWrite.run(WRITE_TARGET, () -> recent.beginCheckpoint(reader));
+    }
+
+    @Override
+    public void commit(Commit commit) {
+        Block block = commit.block();
+        EpochStart epoch = nextEpoch(commit);
+        byte[] height = Records.key(block.height());
+        byte[] log = StateLog.encode(commit.changes(), index);
+        try (Database.Changes changes = database.new Changes()) {
+            changes.put(Column.BLOCKS, height, StoredForms.encode(block));
+            changes.put(Column.IDS, block.id().hash().toBytes(), height);
+            changes.put(Column.RECEIPTS, height, StoredForms.encode(commit.receipts()));
+            if (!commit.events().isEmpty()) {
+                changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
+            }
+            commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
+            int place = 0;
+            for (Transaction transaction : block.transactions()) {
+                Location location = new Location(block.height(), place++);
+                changes.put(Column.TRANSACTIONS, transaction.id().hash().toBytes(), Records.encode(location));
+            }
+            archive(changes, commit.held());
+            commit.next().ifPresent(next -> {
+                changes.put(Column.EPOCHS, Records.key(next.epoch()), Records.encode(next));
+                pruneCertificates(changes, next);
+                if (!database.from(Column.UNFINAL, Records.key(Height.ZERO), 1).isEmpty()) {
+                    changes.deleteBelow(Column.UNFINAL, Records.key(new Height(Long.MAX_VALUE)));
+                }
+            });
+            changes.put(Column.RECENT, height, log);
+            changes.put(Column.META, HEAD, Records.encode(new HeadMark(block.height(), epoch.epoch())));
+            pendingWrite.run(WRITE_TARGET, changes::write);
+        }
+        pendingWrite.run(WRITE_TARGET, () -> recent.commit(block.height(), commit.changes(), log.length));
+        unsynced = true;
+        head = Optional.of(new Head(block, epoch));
+        listener.accept(commit);
+    }
+
+    @Override
+    public void archive(List<Certificate> certificates, List<Block> unfinal) {
+        try (Database.Changes changes = database.new Changes()) {
+            archive(changes, certificates);
+            unfinal.forEach(block -> changes.put(Column.UNFINAL, Records.key(block), StoredForms.encode(block)));
+            pendingWrite.run(WRITE_TARGET, changes::write);
+        }
+        unsynced = true;
+    }
+
+    @Override
+    public void unfinal(Consumer<Block> reader) {
+        List<Block> page = unfinalFrom(Records.key(Height.ZERO));
+        while (!page.isEmpty()) {
+            page.forEach(reader);
+            byte[] last = Records.key(page.get(page.size() - 1));
+            page = unfinalFrom(Arrays.copyOf(last, last.length + 1));
+        }
+    }
+
+    private List<Block> unfinalFrom(byte[] key) {
+        return database.from(Column.UNFINAL, key, UNFINAL_PAGE).stream()
+                .map(bytes -> decode(Column.UNFINAL, bytes, StoredForms::block))
+                .toList();
+    }
+
+    private static void archive(Database.Changes changes, List<Certificate> certificates) {
+        for (Certificate held : certificates) {
+            changes.put(Column.ARCHIVE, Records.key(held), StoredForms.encode(held));
+        }
+    }
+
+    /**
+     * Sets a listener that is called after each commit by the thread that commits, before the next one: {@link #snapshot}
+     * then is the state after this block. Set it before the first commit.
+     */
+    public void onCommit(Consumer<Commit> newListener) {
+        listener = newListener;
+    }
+
+    /** The size of the state on disk, in bytes. A merge of its files may write as much again. */
+    public long stateBytes() {
+        return database.tableBytes(Column.STATE);
+    }
+
+    @Override
+    public void sync() {
+        if (unsynced) {
+            pendingWrite.run(WRITE_TARGET, () -> {
+                database.sync();
+                head.ifPresent(
+                        durable -> synced.orElseThrow().write(durable.block().height()));
+            });
+            unsynced = false;
+        }
+    }
+
+    /** The write that the committing thread waits for. That thread may run its other writes through it, too. */
+    public PendingWrite pendingWrite() {
+        return pendingWrite;
+    }
+
+    /** The parts of the database that reads or compactions could not read. Any thread may ask; never waits for the disk. */
+    public List<DatabaseDamage> damage() {
+        return database.damage();
+    }
+
+    /**
+     * Reads all table files, also the indexes and events that no header proves.
+     *
+     * @throws StorageException if one does not match its checksums
+     */
+    public void verifyChecksums() {
+        database.verifyChecksums();
+    }
+
+    /** What the application can make anew of its state. */
+    public StateIndex index() {
+        return index;
+    }
+
+    /** Writes the newest state to the database, so that a copy need not make it anew. Takes up to some seconds. */
+    public void writeState() {
+        recent.checkpoint();
+    }
+
+    /** Starts a flush in the background, so that a {@link #checkpoint} soon afterwards is faster. */
+    public void prepareCheckpoint() {
+        database.flushSoon();
+    }
+
+    /**
+     * Creates a new base path with the current content of this store and nothing else. Takes milliseconds, because
+     * table files are hard-linked. Thread-safe: a concurrent commit is included completely or not at all.
+     *
+     * @param directory must not exist
+     * @throws StorageException if it fails; this store remains usable
+     */
+    public void checkpoint(Path directory) {
+        BasePath.mark(directory);
+        recent.keepingLog(() -> database.checkpoint(directory.resolve(BasePath.DATABASE)));
+    }
+
+    /**
+     * Removes old blocks with their receipts, events, certificates and transaction locations. Keeps genesis and the
+     * last block of each epoch. Must not be called concurrently with itself, but may run on another thread than
+     * commits.
+     *
+     * @param below height below which blocks are removed; at most the height of the head
+     * @param maxHeights maximum number of heights to process; call again for the rest
+     * @return number of removed blocks
+     * @throws StorageException if a write fails; then all further writes fail, too
+     */
+    public int pruneBlocks(Height below, int maxHeights) {
+        if (below.isAfter(head.map(known -> known.block().height()).orElse(Height.ZERO))) {
+            throw new IllegalArgumentException("height " + below + " is above the head");
+        }
+        long end = Math.min(below.number(), oldest.number() + maxHeights);
+        int removed = 0;
+        while (oldest.number() < end) {
+            Height from = oldest;
+            Height next = new Height(Math.min(end, from.number() + REMOVAL_BATCH));
+            try (Database.Changes changes = database.new Changes()) {
+                for (Height height = from; next.isAfter(height); height = height.next()) {
+                    removed += remove(changes, height) ? 1 : 0;
+                }
+                changes.put(Column.META, OLDEST, Records.key(next));
+                // Updated before the write, so that a reader that misses a block can see that it was removed.
+                oldest = next;
+                changes.write();
+            }
+        }
+        return removed;
+    }
+
+    /**
+     * Frees the disk space of the blocks that {@link #pruneBlocks} has removed since the last call. Call it after many
+     * removals, not after each: it rewrites the indexes of all blocks and transactions. Returns early if the store is
+     * closed. For the same thread as {@code pruneBlocks}.
+     *
+     * <p>It frees nothing while a snapshot of the state is open that is older than the removal. Call it again when {@link
+     * #canReclaimSpace} says so.
+     */
+    public void reclaimSpace() {
+        Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
+        if (removed.unseen().getAsBoolean()) {
+            reclaim(removed.below());
+            unreclaimed = removed();
+        } else {
+            unreclaimed = Optional.of(removed);
+        }
+    }
+
+    /** Whether {@link #reclaimSpace} has left space that it could free now. Any thread may ask. */
+    public boolean canReclaimSpace() {
+        return unreclaimed.filter(removed -> removed.unseen().getAsBoolean()).isPresent();
+    }
+
+    private Optional<Removed> removed() {
+        return oldest.isAfter(reclaimed)
+                ? Optional.of(new Removed(oldest, database.whenViewsClosed()))
+                : Optional.empty();
+    }
+
+    private void reclaim(Height end) {
+        recent.checkpoint();
+        database.flush();
+        boolean whole = true;
+        for (Column column : BY_HEIGHT) {
+            whole &= database.compact(column, Records.key(reclaimed), Records.key(end));
+        }
+        for (Column column : List.of(Column.IDS, Column.TRANSACTIONS, Column.RECENT)) {
+            whole &= database.compact(column, new byte[0], LAST_HASH);
+        }
+        if (!whole) {
+            return; // the next start does it again
+        }
+        try (Database.Changes changes = database.new Changes()) {
+            changes.put(Column.META, RECLAIMED, Records.key(end));
+            changes.write();
+        }
+        reclaimed = end;
+    }
+
+    private boolean remove(Database.Changes changes, Height height) {
+        // A block that cannot be read stays: it may be the last of its epoch, and its keys in the indexes are unknown.
+        Optional<Block> block = BlockStore.ifReadable(() -> removable(height));
+        block.ifPresent(found -> remove(changes, found));
+        return block.isPresent();
+    }
+
+    private Optional<Block> removable(Height height) {
+        Block block =
+                block(height).orElseThrow(() -> database.damaged(Column.BLOCKS, "block " + height + " is missing"));
+        boolean lastOfItsEpoch = height.equals(Height.ZERO)
+                || epoch(block.header().epoch().next())
+                        .filter(next -> next.block().equals(block.id()))
+                        .isPresent();
+        return lastOfItsEpoch ? Optional.empty() : Optional.of(block);
+    }
+
+    private static void remove(Database.Changes changes, Block block) {
+        byte[] key = Records.key(block.height());
+        for (Column column : BY_HEIGHT) {
+            changes.delete(column, key);
+        }
+        changes.delete(Column.IDS, block.id().hash().toBytes());
+        for (Transaction transaction : block.transactions()) {
+            changes.delete(Column.TRANSACTIONS, transaction.id().hash().toBytes());
+        }
+    }
+
+    /** Waits for running reads and closes the database. */
+    @Override
+    public void close() {
+        recent.close();
+        database.close();
+        synced.ifPresent(SyncedHeight::close);
+    }
+
+    /** consensus.md, Evidence: certificates are kept for the evidence window. Only whole epochs are removed. */
+    private void pruneCertificates(Database.Changes changes, EpochStart next) {
+        Epoch oldest = archived;
+        while (next.epoch().number() - oldest.number() > Evidence.WINDOW_EPOCHS
+                && readableEpoch(oldest.next())
+                        .map(later -> next.time().isAfter(later.time().plus(Evidence.WINDOW)))
+                        .orElse(false)) {
+            oldest = oldest.next();
+        }
+        if (oldest.isAfter(archived)) {
+            changes.deleteBelow(Column.ARCHIVE, Records.key(new Round(oldest, View.ZERO)));
+            archived = oldest;
+        }
+    }
+
+    private Optional<EpochStart> readableEpoch(Epoch epoch) {
+        return BlockStore.ifReadable(() -> epoch(epoch));
+    }
+
+    /** Checks that the commit follows the head, and returns the epoch of the next block. */
+    private EpochStart nextEpoch(Commit commit) {
+        Block block = commit.block();
+        Optional<Head> before = head;
+        boolean follows = before.isPresent()
+                ? block.height().equals(before.get().block().height().next())
+                        && block.header().parent().equals(before.get().block().id())
+                : block.height().equals(Height.ZERO);
+        if (!follows) {
+            throw new IllegalStateException(block + " does not follow "
+                    + before.map(known -> known.block().toString()).orElse("nothing"));
+        }
+        return commit.next()
+                .or(() -> before.map(Head::epoch))
+                .orElseThrow(() -> new IllegalStateException("the genesis commit does not start an epoch"));
+    }
+
+    private Optional<Head> readHead() {
+        return read(Column.META, HEAD, Records::headMark).map(mark -> {
+            Block block = read(Column.BLOCKS, Records.key(mark.height()), bytes -> block(mark.height(), bytes))
+                    .orElseThrow(() -> database.damaged("block " + mark.height() + ", its head, is missing"));
+            EpochStart epoch = epoch(mark.epoch())
+                    .orElseThrow(() -> database.damaged("epoch " + mark.epoch() + ", its newest, is missing"));
+            return new Head(block, epoch);
+        });
+    }
+
+    /** Checks that the last durable block still exists: invariant 3 of consensus.md. */
+    private void checkNotLost(Height durable) {
+        boolean lost = head.isEmpty() || head.get().block().height().number() < durable.number();
+        if (lost) {
+            String end = head.map(known -> known.block().toString()).orElse("nothing");
+            throw database.damaged("it ends with " + end + ", but height " + durable + " was durable");
+        }
+    }
+
+    private static byte[] lastHash() {
+        byte[] last = new byte[Hash.SIZE];
+        Arrays.fill(last, (byte) -1);
+        return last;
+    }
+
+    private static BlockHeader header(Height height, byte[] bytes) {
+        BlockHeader header = StoredForms.headerOf(bytes);
+        if (!header.height().equals(height)) {
+            throw new IllegalArgumentException("it is the header of block " + header.height());
+        }
+        return header;
+    }
+
+    private static Block block(Height height, byte[] bytes) {
+        Block block = StoredForms.block(bytes);
+        if (!block.height().equals(height)) {
+            throw new IllegalArgumentException("it is " + block);
+        }
+        return block;
+    }
+
+    private <T> Optional<T> read(Column column, byte[] key, Function<byte[], T> reader) {
+        return decode(column, database.get(column, key), reader);
+    }
+
+    private <T> Optional<T> decode(Column column, Optional<byte[]> bytes, Function<byte[], T> reader) {
+        return bytes.map(present -> decode(column, present, reader));
+    }
+
+    private <T> T decode(Column column, byte[] bytes, Function<byte[], T> reader) {
+        try {
+            return reader.apply(bytes);
+        } catch (IllegalArgumentException e) {
+            throw database.damaged(column, "a value among its " + column + ": " + e.getMessage());
+        }
+    }
+
+    public static void checkChain(BasePath base, Database database, ChainId chain) {
+        Optional<byte[]> known = database.get(Column.META, CHAIN);
+        if (known.isEmpty()) {
+            try (Database.Changes changes = database.new Changes()) {
+                changes.put(Column.META, CHAIN, chain.hash().toBytes());
+                changes.writeDurably();
+            }
+            return;
+        }
+        if (known.get().length != Hash.SIZE) {
+            throw database.damaged("its chain id has " + known.get().length + " bytes");
+        }
+        ChainId held = new ChainId(Hash.of(known.get()));
+        if (!held.equals(chain)) {
+            throw new StorageException("base path " + base.root() + " holds chain " + held + ", not " + chain
+                    + ": choose another --base-path, or the genesis file that it was made with, equal to the byte");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The finalized chain: {@code RocksBlockStore} appends each block in one write batch, and prunes old ones.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.storage.blocks;

@@ -1,0 +1,296 @@
+package io.quorate.storage.journal;
+
+import io.quorate.protocol.port.SigningJournal;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.storage.BasePath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the signing journal in one append-only file, {@code journal/current}. The file is filled with zeros in advance
+ * and then overwritten, so that an append does not change its length.
+ *
+ * <p>Entries are buffered in memory. {@link #sync} writes them as one batch with one write and one fdatasync. {@link
+ * SegmentReader} describes the possible states after a crash. {@link #replace} writes a new file, syncs it and renames
+ * it over the old one. A background thread prepares zeros and the next file.
+ *
+ * <p>Only the replica thread may call the methods, except {@link #close}. Never interrupt that thread: an interrupt
+ * closes the file, which counts as a failed write. After a failed write or sync every call throws {@link
+ * StorageException}, because it is unknown what reached the disk.
+ */
+public final class FileSigningJournal implements SigningJournal, AutoCloseable {
+    private static final long STOP_SECONDS = 30;
+
+    private final JournalFiles files;
+    private final JournalLimits limits;
+    private final Executor maintenance;
+    private final Runnable stopMaintenance;
+    private final AtomicReference<@Nullable StorageException> failure = new AtomicReference<>();
+    private final AtomicBoolean extending = new AtomicBoolean();
+    private final JournalBatch pending = new JournalBatch();
+    private boolean appended;
+    /** The size after the last replacement. If that is large, the journal must not be rewritten again at once. */
+    private long liveBytes;
+
+    private Segment segment;
+    private @Nullable CompletableFuture<JournalDirectory.Handle> next;
+
+    private FileSigningJournal(
+            JournalFiles files, JournalLimits limits, Executor maintenance, Runnable stopMaintenance, Segment segment) {
+        this.files = files;
+        this.limits = limits;
+        this.maintenance = maintenance;
+        this.stopMaintenance = stopMaintenance;
+        this.segment = segment;
+    }
+
+    /**
+     * Opens the journal of a base path, or creates a new one if there is none.
+     *
+     * @throws StorageException if the journal is damaged, belongs to another chain or base path, or cannot be read or
+     *     written
+     */
+    public static FileSigningJournal open(BasePath base, ChainId chain, JournalLimits limits) {
+        base.create();
+        ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+            Thread worker = new Thread(task, "journal");
+            worker.setDaemon(true);
+            return worker;
+        });
+        try {
+            return open(files(base, chain, false), JournalId.random(), limits, thread, () -> stop(thread));
+        } catch (StorageException e) {
+            stop(thread);
+            throw e;
+        }
+    }
+
+    private static JournalFiles files(BasePath base, ChainId chain, boolean readOnly) {
+        return new JournalFiles(
+                new DiskDirectory(base.journal(), readOnly),
+                new JournalMarker(new DiskDirectory(base.root(), readOnly)),
+                chain);
+    }
+
+    /**
+     * Reads the journal of a base path, if there is one, and changes nothing.
+     *
+     * @throws StorageException if a node would refuse it
+     */
+    public static void verify(BasePath base, ChainId chain) {
+        files(base, chain, true).check(entry -> {});
+    }
+
+    /**
+     * Passes the entries of a journal to a reader, in order, and changes nothing.
+     *
+     * @throws StorageException if it is missing, or a node would refuse it
+     */
+    public static void read(BasePath base, ChainId chain, Consumer<Entry> reader) {
+        JournalFiles files = files(base, chain, true);
+        if (!files.directory().exists(JournalFiles.CURRENT)) {
+            throw new StorageException("the signing journal " + files.describe()
+                    + " is missing, so what this validator signed is unknown: see docs/lost-disk.md");
+        }
+        files.check(reader);
+    }
+
+    public static boolean isIn(Path basePath) {
+        return Files.exists(basePath.resolve(JournalMarker.NAME));
+    }
+
+    static FileSigningJournal open(
+            JournalFiles files, JournalId fresh, JournalLimits limits, Executor maintenance, Runnable stop) {
+        return new FileSigningJournal(files, limits, maintenance, stop, files.open(fresh, limits));
+    }
+
+    @Override
+    public void recover(Consumer<Entry> reader) {
+        check();
+        if (appended) {
+            throw new IllegalStateException("the journal must be read before the first append");
+        }
+        try {
+            files.read(segment, reader);
+        } catch (IOException e) {
+            throw failed("read", e);
+        }
+    }
+
+    @Override
+    public void append(Entry entry) {
+        check();
+        appended = true;
+        pending.add(entry);
+        if (pending.isFull()) {
+            // written before the next sync, to bound the memory
+            writeBatch();
+        }
+    }
+
+    @Override
+    public void sync() {
+        check();
+        if (!pending.isEmpty()) {
+            writeBatch();
+        }
+    }
+
+    @Override
+    public boolean isFull() {
+        return segment.end() >= Math.max(limits.fullBytes(), 2 * liveBytes);
+    }
+
+    /** {@inheritDoc} Unsynced entries are discarded, too. */
+    @Override
+    public void replace(List<Entry> live) {
+        check();
+        appended = true;
+        pending.clear();
+        Segment old = segment;
+        try {
+            Segment fresh = old.beginNext(nextFile(), files.header(old.header(), limits));
+            for (Entry entry : live) {
+                pending.add(entry);
+                if (pending.isFull()) {
+                    writeTo(fresh);
+                }
+            }
+            if (!pending.isEmpty()) {
+                writeTo(fresh);
+            }
+            fresh.force();
+            files.adopt();
+            segment = fresh;
+            liveBytes = fresh.end();
+        } catch (IOException e) {
+            throw failed("replace", e);
+        }
+        next = null;
+        maintenance.execute(() -> background("close", old::close));
+        prepare();
+    }
+
+    /** Waits for the background thread and closes the file. Unsynced entries are lost. */
+    @Override
+    public void close() {
+        stopMaintenance.run();
+        try {
+            CompletableFuture<JournalDirectory.Handle> prepared = next;
+            if (prepared != null && prepared.isDone() && !prepared.isCompletedExceptionally()) {
+                prepared.join().close();
+            }
+            segment.close();
+        } catch (IOException e) {
+            throw failed("close", e);
+        } finally {
+            failure.compareAndSet(null, new StorageException("the signing journal is closed"));
+        }
+    }
+
+    private void writeBatch() {
+        try {
+            writeTo(segment);
+            segment.force();
+        } catch (IOException e) {
+            throw failed("write", e);
+        }
+        prepare();
+    }
+
+    private void writeTo(Segment to) throws IOException {
+        to.write(pending.bytes(), pending.size());
+        pending.clear();
+    }
+
+    /** Asks the background thread to extend the zeros or to create the next file if they will be needed soon. */
+    private void prepare() {
+        Segment current = segment;
+        long ahead = current.end() + limits.aheadBytes();
+        if (current.zeroedTo() - current.end() < limits.aheadBytes() / 2 && extending.compareAndSet(false, true)) {
+            maintenance.execute(() -> {
+                background("extend", () -> current.reserve(ahead));
+                extending.set(false);
+            });
+        }
+        if (next == null && current.end() >= limits.fullBytes() / 2) {
+            CompletableFuture<JournalDirectory.Handle> promise = new CompletableFuture<>();
+            next = promise;
+            maintenance.execute(() -> {
+                try {
+                    promise.complete(files.prepare(limits));
+                } catch (IOException | RuntimeException | Error e) {
+                    // Pass on every failure, or the thread that waits for the file would hang.
+                    promise.completeExceptionally(e);
+                }
+            });
+        }
+    }
+
+    private JournalDirectory.Handle nextFile() throws IOException {
+        CompletableFuture<JournalDirectory.Handle> prepared = next;
+        if (prepared == null) {
+            return files.prepare(limits);
+        }
+        try {
+            return prepared.join();
+        } catch (CompletionException e) {
+            throw new IOException(e.getCause());
+        }
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private void background(String what, Work work) {
+        try {
+            work.run();
+        } catch (IOException e) {
+            // the next call reports the failure
+            failed(what, e);
+        }
+    }
+
+    private StorageException failed(String what, IOException e) {
+        StorageException failed = new StorageException(
+                "cannot " + what + " the signing journal " + files.describe() + BasePath.advised(e)
+                        + ", then start again; nothing more is signed",
+                e);
+        failure.compareAndSet(null, failed);
+        return failed;
+    }
+
+    private void check() {
+        StorageException failed = failure.get();
+        if (failed != null) {
+            throw new StorageException("after an earlier failure: " + failed.getMessage(), failed);
+        }
+    }
+
+    private static void stop(ExecutorService thread) {
+        // not shutdownNow: an interrupt during a write would close the file
+        thread.shutdown();
+        try {
+            if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+                throw new StorageException("the disk did not finish writing the signing journal within " + STOP_SECONDS
+                        + " s: check the disk");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

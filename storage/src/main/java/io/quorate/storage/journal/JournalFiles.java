@@ -1,0 +1,166 @@
+package io.quorate.storage.journal;
+
+import io.quorate.protocol.port.SigningJournal.Entry;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.journal.SegmentHeader.Damage;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Creates, opens and replaces the files of a journal in an order that leaves one complete journal after a crash at any
+ * point. A new file is written as {@code next}, synced, renamed to {@code current}, and the directory is synced. The
+ * marker is written after the first file and before the first entry.
+ */
+record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId chain) {
+    static final String CURRENT = "current";
+    static final String NEXT = "next";
+
+    static final String ADVICE =
+            ": move it away and start again; before this validator signs, the others tell it which of "
+                    + "its votes they hold";
+
+    Segment open(JournalId fresh, JournalLimits limits) {
+        try {
+            Optional<JournalId> known = readMarker();
+            directory.delete(NEXT);
+            if (directory.exists(CURRENT)) {
+                return openCurrent(known);
+            }
+            // consensus.md, Before the first vote of a process: a missing journal is replaced by an empty one, and the
+            // other validators report the votes that they hold
+            JournalId journal = known.orElse(fresh);
+            Segment segment = Segment.begin(prepare(limits), new SegmentHeader(journal, chain, 1, limits.aheadBytes()));
+            segment.force();
+            adopt();
+            marker.write(journal);
+            return segment;
+        } catch (IOException e) {
+            throw new StorageException("cannot open the signing journal " + describe() + BasePath.advised(e), e);
+        }
+    }
+
+    /** Creates the file of zeros for a new segment. */
+    JournalDirectory.Handle prepare(JournalLimits limits) throws IOException {
+        JournalDirectory.Handle file = directory.create(NEXT);
+        Segment.zero(file, 0, limits.aheadBytes());
+        return file;
+    }
+
+    SegmentHeader header(SegmentHeader before, JournalLimits limits) {
+        return new SegmentHeader(before.journal(), chain, before.number() + 1, limits.aheadBytes());
+    }
+
+    /** Replaces the current file by the new one, which must be synced. */
+    void adopt() throws IOException {
+        directory.rename(NEXT, CURRENT);
+        directory.sync();
+    }
+
+    String describe() {
+        return directory.describe(CURRENT);
+    }
+
+    private Segment openCurrent(Optional<JournalId> known) throws IOException {
+        JournalDirectory.Handle file = directory.open(CURRENT);
+        boolean opened = false;
+        try {
+            SegmentHeader header = ownHeader(file, known);
+            // a process that was killed during a replacement may have left a rename that is not durable yet
+            directory.sync();
+            Segment segment = Segment.open(file, header, payload -> JournalBatch.read(payload, entry -> {}));
+            if (known.isEmpty()) {
+                completeCreation(segment);
+            }
+            opened = true;
+            return segment;
+        } catch (Damage e) {
+            throw damaged(e);
+        } finally {
+            if (!opened) {
+                file.close();
+            }
+        }
+    }
+
+    private SegmentHeader ownHeader(JournalDirectory.Handle file, Optional<JournalId> known)
+            throws IOException, Damage {
+        SegmentHeader header = Segment.header(file);
+        if (!header.chain().equals(chain)) {
+            throw new StorageException("the signing journal " + describe() + " is of chain " + header.chain() + ", not "
+                    + chain + ": choose another --base-path or the genesis it was made with");
+        }
+        if (known.isPresent() && !known.get().equals(header.journal())) {
+            throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "
+                    + marker.describe() + " names " + known.get()
+                    + ": either it is not this base path's, or that file is wrong. Keep the journal: if it is this validator's newest, write \""
+                    + JournalMarker.PREFIX + header.journal()
+                    + "\" to that file; else put the right journal in its place");
+        }
+        return header;
+    }
+
+    /** Reads the journal, if there is one, and changes nothing. */
+    void check(Consumer<Entry> reader) {
+        try {
+            Optional<JournalId> known = readMarker();
+            if (directory.exists(CURRENT)) {
+                try (JournalDirectory.Handle file = directory.open(CURRENT)) {
+                    SegmentHeader header = ownHeader(file, known);
+                    SegmentReader.Extent extent =
+                            new SegmentReader(file, header).read(payload -> JournalBatch.read(payload, reader));
+                    if (known.isEmpty()) {
+                        requireUnused(header, extent.nextBatch() == 1);
+                    }
+                }
+            }
+        } catch (Damage e) {
+            throw damaged(e);
+        } catch (IOException e) {
+            throw new StorageException("cannot read the signing journal " + describe() + BasePath.advised(e), e);
+        }
+    }
+
+    /** Passes all entries of an open journal to a reader, in order. */
+    void read(Segment segment, Consumer<Entry> reader) throws IOException {
+        try {
+            segment.read(payload -> JournalBatch.read(payload, reader));
+        } catch (Damage e) {
+            throw damaged(e);
+        }
+    }
+
+    private StorageException damaged(Damage e) {
+        return new StorageException("the signing journal " + describe() + " " + e.getMessage() + ADVICE, e);
+    }
+
+    /**
+     * Writes a missing marker, if the journal was never used: the process crashed after creating the journal. A missing
+     * marker of a used journal is an error.
+     */
+    private void completeCreation(Segment segment) throws IOException {
+        requireUnused(segment.header(), segment.isUnused());
+        marker.write(segment.header().journal());
+    }
+
+    private void requireUnused(SegmentHeader header, boolean empty) {
+        if (!empty || header.number() != 1) {
+            throw new StorageException(marker.describe()
+                    + ", which names the signing journal, is missing: restore it (\"" + JournalMarker.PREFIX
+                    + header.journal() + "\") if this journal is the base path's own");
+        }
+    }
+
+    private Optional<JournalId> readMarker() throws IOException {
+        try {
+            return marker.read();
+        } catch (Damage e) {
+            throw new StorageException(
+                    marker.describe() + " " + e.getMessage()
+                            + ": keep the journal, remove only this file, and start again to learn what belongs in it",
+                    e);
+        }
+    }
+}

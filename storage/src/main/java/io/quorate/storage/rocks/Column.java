@@ -1,0 +1,50 @@
+package io.quorate.storage.rocks;
+
+import io.quorate.protocol.checkpoint.StateLog;
+import java.nio.charset.StandardCharsets;
+
+/** The column families of the database. Numbers in keys are big-endian, so that keys are in numeric order. */
+public enum Column {
+    /** {@code chain} to chain id 32; {@code head} to height 8, epoch of the next block 8;
+     * {@code oldest} to height 8, if blocks were removed; {@code reclaimed} to height 8, below which their space is free;
+     * {@code origin} to a receipt's steps, if the store began with a
+     * snapshot; {@code restoring} to the progress of that. */
+    META("default"),
+    /** Height 8 to a block. */
+    BLOCKS("blocks"),
+    /** Block id 32 to height 8. */
+    IDS("ids"),
+    /** Height 8 to the block's receipts. */
+    RECEIPTS("receipts"),
+    /** Height 8 to the block's events, if it has any: see {@code EventRecords}. */
+    EVENTS("events"),
+    /** Height 8 to the block's own finalization. */
+    CERTIFICATES("certificates"),
+    /** Transaction id 32 to height 8, index 4. */
+    TRANSACTIONS("transactions"),
+    /** Epoch 8 to block id 32, height 8, time 8, state root 32, validator set. */
+    EPOCHS("epochs"),
+    /** Epoch 8, view 8, kind 1 to a certificate of the evidence window. */
+    ARCHIVE("archive"),
+    /** Height 8, block id 32 to a block of this epoch that was not final when the signing journal had too many. */
+    UNFINAL("unfinal"),
+    /** The application's keys and values, without the newest: see {@code RecentState}. */
+    STATE("state"),
+    /** Height 8 to what the block changed in the state, if {@code STATE} lacks it: see {@link StateLog}. */
+    RECENT("recent");
+
+    private final String label;
+
+    Column(String label) {
+        this.label = label;
+    }
+
+    public byte[] label() {
+        return label.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public String toString() {
+        return label;
+    }
+}

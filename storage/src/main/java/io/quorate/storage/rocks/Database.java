@@ -1,0 +1,803 @@
+package io.quorate.storage.rocks;
+
+import io.quorate.protocol.checkpoint.StateDisk.Change;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.storage.BasePath;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.CompactionOptionsUniversal;
+import org.rocksdb.CompactionStyle;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.LRUCache;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+import org.rocksdb.SstFileWriter;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteBufferManager;
+import org.rocksdb.WriteOptions;
+
+/**
+ * Wraps RocksDB and manages the lifetime of its native objects, since using a closed one would crash the JVM.
+ * Thread-safe. Calls after {@link #close} throw {@link IllegalStateException}. After a failed write all further writes
+ * fail. A failed read or compaction is recorded as {@link #damage}, and writes go on.
+ */
+public final class Database implements AutoCloseable {
+    private static final long COLUMN_BUFFER_BYTES = 8L << 20;
+    private static final long LOG_BYTES = 1L << 20;
+    private static final int LOG_FILES = 3;
+    private static final long WAL_BYTES = 64L << 20;
+    private static final int FILTER_BITS = 10;
+    private static final int CACHE_SHARD_BITS = 2;
+
+    /** Share of the cache in which data does not displace indexes and filters. */
+    private static final double INDEX_SHARE = 0.8;
+    /**
+     * Share of a write buffer that is used for its Bloom filter. The filter pays off because most look-ups are for
+     * unused ids.
+     */
+    private static final double BUFFER_FILTER_SHARE = 0.02;
+
+    /**
+     * Number of new tables that triggers a compaction. It is high because keys are hashes, so each compaction rewrites
+     * most of the older data.
+     */
+    private static final int NEW_TABLES = 8;
+
+    private static final String INGESTED = "ingested";
+    private static final String CLOSED = "the database is closed";
+
+    private final Path directory;
+    private final Deque<AutoCloseable> natives;
+    private final RocksDB rocks;
+    private final Map<Column, ColumnFamilyHandle> columns;
+    private final WriteOptions unsynced;
+    private final WriteOptions synced;
+    private final ReadOptions latest;
+    private final CompactRangeOptions compaction;
+    private final Options tableOptions;
+    private final Set<View> views = ConcurrentHashMap.newKeySet();
+    private final ReadWriteLock open = new ReentrantReadWriteLock();
+    private final DamageRegistry damage;
+    /** The columns that are not compacted any more, because a compaction failed. */
+    private final Set<Column> uncompacted = ConcurrentHashMap.newKeySet();
+
+    private boolean closed;
+    private volatile @Nullable StorageException failure;
+
+    private Database(
+            Path directory,
+            Deque<AutoCloseable> natives,
+            RocksDB rocks,
+            Map<Column, ColumnFamilyHandle> columns,
+            Options tableOptions,
+            DamageRegistry damage) {
+        this.damage = damage;
+        this.tableOptions = tableOptions;
+        this.directory = directory;
+        this.natives = natives;
+        this.rocks = rocks;
+        this.columns = columns;
+        this.unsynced = keep(natives, new WriteOptions());
+        this.synced = keep(natives, new WriteOptions().setSync(true));
+        this.latest = keep(natives, new ReadOptions());
+        // A suggested compaction would skip the last level, which holds nearly all data.
+        this.compaction = keep(natives, new CompactRangeOptions())
+                .setExclusiveManualCompaction(false)
+                .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
+    }
+
+    /**
+     * Opens or creates a database.
+     *
+     * @param libraries see {@link RocksLibrary#load}
+     */
+    public static Database open(Path directory, Path libraries, RocksLimits limits) {
+        RocksLibrary.load(libraries);
+        DamageRegistry damage = new DamageRegistry(directory, true);
+        List<Column> all = List.of(Column.values());
+        try {
+            if (Files.exists(directory.resolve("CURRENT"))) {
+                damage.verifyKnown();
+                try {
+                    open(directory, limits, Mode.RECOVER, all, damage).close();
+                } catch (RocksDBException e) {
+                    if (!damage.confirms(e)) {
+                        throw e;
+                    }
+                    open(directory, limits, Mode.RECOVER_WITHOUT_TABLES, all, damage)
+                            .close();
+                }
+            }
+            return open(directory, limits, Mode.READ_WRITE, all, damage);
+        } catch (RocksDBException e) {
+            throw explained(directory, "open", e);
+        }
+    }
+
+    /** Opens an existing database without changing it: what only the log holds is read into memory. */
+    public static Database openReadOnly(Path directory, Path libraries, RocksLimits limits) {
+        RocksLibrary.load(libraries);
+        try (Options options = new Options()) {
+            Set<String> labels = new HashSet<>();
+            RocksDB.listColumnFamilies(options, directory.toString())
+                    .forEach(label -> labels.add(new String(label, StandardCharsets.US_ASCII)));
+            // None are listed if the manifest is damaged. Opening then says why.
+            List<Column> present = Stream.of(Column.values())
+                    .filter(column -> labels.isEmpty() || labels.contains(column.toString()))
+                    .toList();
+            DamageRegistry damage = new DamageRegistry(directory, false);
+            try {
+                return open(directory, limits, Mode.READ_ONLY, present, damage);
+            } catch (RocksDBException e) {
+                if (!damage.confirms(e)) {
+                    throw e;
+                }
+                return open(directory, limits, Mode.READ_ONLY_WITHOUT_TABLES, present, damage);
+            }
+        } catch (RocksDBException e) {
+            throw explained(directory, "open", e);
+        }
+    }
+
+    private enum Mode {
+        READ_ONLY,
+        /** The same, if a table is damaged in a part that RocksDB reads to open it. */
+        READ_ONLY_WITHOUT_TABLES,
+        /**
+         * Only moves the log into tables. That needs paranoid checks: without them RocksDB skips a damaged record and applies
+         * the later ones, which would leave a gap in the chain.
+         */
+        RECOVER,
+        /** The same, if a table is damaged in a part that RocksDB reads to open it. */
+        RECOVER_WITHOUT_TABLES,
+        /** Without paranoid checks: see {@link BackgroundErrors}. Every read still verifies checksums. The log must be empty. */
+        READ_WRITE;
+
+        boolean isReadOnly() {
+            return this == READ_ONLY || this == READ_ONLY_WITHOUT_TABLES;
+        }
+    }
+
+    private static Database open(
+            Path directory, RocksLimits limits, Mode mode, List<Column> present, DamageRegistry damage)
+            throws RocksDBException {
+        Deque<AutoCloseable> natives = new ArrayDeque<>();
+        try {
+            BackgroundErrors errors = keep(natives, new BackgroundErrors());
+            DBOptions options = options(natives, limits, mode);
+            if (mode == Mode.READ_WRITE) {
+                options.setParanoidChecks(false).setListeners(List.of(errors));
+            }
+            Cache cache = keep(natives, new LRUCache(limits.cacheBytes(), CACHE_SHARD_BITS, false, INDEX_SHARE));
+            options.setWriteBufferManager(keep(natives, new WriteBufferManager(limits.writeBufferBytes(), cache)));
+            Options tableOptions =
+                    keep(natives, new Options(options, columnOptions(natives, limits, cache, Column.STATE)));
+            List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
+            for (Column column : present) {
+                descriptors.add(new ColumnFamilyDescriptor(
+                        column.label(),
+                        columnOptions(natives, limits, cache, column)
+                                .setDisableAutoCompactions(mode != Mode.READ_WRITE)));
+            }
+            List<ColumnFamilyHandle> handles = new ArrayList<>();
+            RocksDB rocks = keep(
+                    natives,
+                    mode.isReadOnly()
+                            ? RocksDB.openReadOnly(options, directory.toString(), descriptors, handles)
+                            : RocksDB.open(options, directory.toString(), descriptors, handles));
+            handles.forEach(handle -> keep(natives, handle));
+            Map<Column, ColumnFamilyHandle> columns = new EnumMap<>(Column.class);
+            for (Column column : present) {
+                columns.put(column, handles.get(columns.size()));
+            }
+            Database database = new Database(directory, natives, rocks, columns, tableOptions, damage);
+            if (mode.isReadOnly()) {
+                database.failure = new StorageException("the database " + directory + " is open read-only");
+            }
+            errors.reportTo(database);
+            return database;
+        } catch (RocksDBException e) {
+            release(natives);
+            throw e;
+        }
+    }
+
+    private static DBOptions options(Deque<AutoCloseable> natives, RocksLimits limits, Mode mode) {
+        boolean withoutTables = mode == Mode.RECOVER_WITHOUT_TABLES || mode == Mode.READ_ONLY_WITHOUT_TABLES;
+        Properties withoutSetter = new Properties();
+        withoutSetter.setProperty("open_files_async", Boolean.toString(withoutTables));
+        return keep(natives, DBOptions.getDBOptionsFromProps(withoutSetter))
+                .setSkipStatsUpdateOnDbOpen(withoutTables)
+                .setCreateIfMissing(!mode.isReadOnly())
+                .setCreateMissingColumnFamilies(true)
+                .setParanoidChecks(true)
+                .setMaxOpenFiles(limits.openFiles())
+                // By default the open files are shared among 64 groups. Five busy tables of one group would then close
+                // each other, and each read would load a whole filter and index.
+                .setTableCacheNumshardbits(0)
+                .setMaxTotalWalSize(WAL_BYTES)
+                // A large table that reached the disk all at once would delay the syncs of the signing journal.
+                .setBytesPerSync(1 << 20)
+                // Recovery flushes the log to table files, so writes that a killed process never synced are durable
+                // after opening.
+                .setAvoidFlushDuringRecovery(false)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setMaxLogFileSize(LOG_BYTES)
+                .setKeepLogFileNum(LOG_FILES)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0);
+    }
+
+    private static ColumnFamilyOptions columnOptions(
+            Deque<AutoCloseable> natives, RocksLimits limits, Cache cache, Column column) {
+        BlockBasedTableConfig tables =
+                new BlockBasedTableConfig().setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
+        if (column == Column.STATE) {
+            // Each transaction asks all filters of the state, so those of open tables stay in memory: about a hundredth
+            // of
+            // the tables' size. RecentState keeps the values.
+            tables.setNoBlockCache(true);
+        } else {
+            // Indexes and filters are cut into small parts. If they outgrow the cache, a look-up reads one part again.
+            tables.setBlockCache(cache)
+                    .setCacheIndexAndFilterBlocks(true)
+                    .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                    .setIndexType(IndexType.kTwoLevelIndexSearch)
+                    .setPartitionFilters(true)
+                    .setPinTopLevelIndexAndFilter(true);
+        }
+        ColumnFamilyOptions options = keep(natives, new ColumnFamilyOptions())
+                .setTableFormatConfig(tables)
+                .setWriteBufferSize(Math.min(COLUMN_BUFFER_BYTES, limits.writeBufferBytes()))
+                .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
+                .setMemtableWholeKeyFiltering(true)
+                .setLevel0FileNumCompactionTrigger(NEW_TABLES)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION);
+        return switch (column) {
+            // Most of the state is hashes, and each checkpoint overlaps all older ones. Merging tables of like size
+            // rewrites less than merging into levels.
+            case STATE ->
+                options.setCompressionType(CompressionType.NO_COMPRESSION)
+                        .setCompactionStyle(CompactionStyle.UNIVERSAL)
+                        .setCompactionOptionsUniversal(keep(natives, new CompactionOptionsUniversal())
+                                .setMaxSizeAmplificationPercent(100)
+                                .setSizeRatio(30));
+            case RECENT, IDS, TRANSACTIONS -> options.setCompressionType(CompressionType.NO_COMPRESSION);
+            default -> options;
+        };
+    }
+
+    public Optional<byte[]> get(Column column, byte[] key) {
+        return reading(column, () -> read(column, key, latest));
+    }
+
+    /** An entry of a column. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Entry(byte[] key, byte[] value) {}
+
+    /**
+     * The newest entries of a column in key order.
+     *
+     * @param from the first key
+     * @param to the key before which to end
+     * @param bytes how much to read before ending; at least one entry is read
+     */
+    public List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
+        return reading(column, () -> range(column, from, to, bytes, latest));
+    }
+
+    /** The last key of a column from one key on and before another one, if there is any. */
+    public Optional<byte[]> last(Column column, byte[] from, byte[] to) {
+        return reading(column, () -> {
+            try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
+                iterator.seekForPrev(to);
+                if (iterator.isValid() && Arrays.equals(iterator.key(), to)) {
+                    iterator.prev();
+                }
+                iterator.status();
+                return Optional.of(iterator)
+                        .filter(RocksIterator::isValid)
+                        .map(RocksIterator::key)
+                        .filter(key -> Arrays.compareUnsigned(key, from) >= 0);
+            }
+        });
+    }
+
+    private List<Entry> range(Column column, byte[] from, byte[] to, int bytes, ReadOptions options)
+            throws RocksDBException {
+        if (!columns.containsKey(column)) {
+            return List.of(); // read-only, and its creation was interrupted
+        }
+        List<Entry> entries = new ArrayList<>();
+        long read = 0;
+        try (RocksIterator iterator = rocks.newIterator(handle(column), options)) {
+            for (iterator.seek(from); iterator.isValid() && read < bytes; iterator.next()) {
+                Entry entry = new Entry(iterator.key(), iterator.value());
+                if (Arrays.compareUnsigned(entry.key, to) >= 0) {
+                    break;
+                }
+                entries.add(entry);
+                read += entry.key.length + entry.value.length;
+            }
+            iterator.status();
+        }
+        return entries;
+    }
+
+    /** The newest values of a column from a key on, in key order, up to a limit. */
+    public List<byte[]> from(Column column, byte[] key, int limit) {
+        if (!columns.containsKey(column)) {
+            return List.of();
+        }
+        return reading(column, () -> {
+            List<byte[]> values = new ArrayList<>();
+            try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
+                for (iterator.seek(key); iterator.isValid() && values.size() < limit; iterator.next()) {
+                    values.add(iterator.value());
+                }
+                iterator.status();
+            }
+            return values;
+        });
+    }
+
+    /**
+     * A batch of changes that are written together. Must be closed by the thread that created it. Holds a lock that
+     * keeps the database open until then.
+     */
+    public final class Changes implements AutoCloseable {
+        private final WriteBatch batch;
+
+        public Changes() {
+            open.readLock().lock();
+            if (closed) {
+                open.readLock().unlock();
+                throw new IllegalStateException(CLOSED);
+            }
+            batch = new WriteBatch();
+        }
+
+        public void put(Column column, byte[] key, byte[] value) {
+            explain("write to", () -> batch.put(handle(column), key, value));
+        }
+
+        public void delete(Column column, byte[] key) {
+            explain("write to", () -> batch.delete(handle(column), key));
+        }
+
+        /** Deletes the keys of a column from one on up to another one, which stays. */
+        public void deleteRange(Column column, byte[] from, byte[] to) {
+            explain("write to", () -> batch.deleteRange(handle(column), from, to));
+        }
+
+        /** Deletes all keys of a column that are less than a key. */
+        public void deleteBelow(Column column, byte[] key) {
+            deleteRange(column, new byte[0], key);
+        }
+
+        /**
+         * Writes the batch atomically. The changes are readable immediately, and durable after {@link Database#sync}.
+         */
+        public void write() {
+            change(() -> rocks.write(unsynced, batch));
+        }
+
+        /** Writes the batch atomically and durably. */
+        public void writeDurably() {
+            change(() -> rocks.write(synced, batch));
+        }
+
+        @Override
+        public void close() {
+            batch.close();
+            open.readLock().unlock();
+        }
+    }
+
+    /**
+     * Writes changes atomically and durably as one table file, past the log and the buffers.
+     *
+     * @param column must be written in no other way
+     * @param changes in the order of their keys
+     */
+    public void ingest(Column column, Iterator<Change> changes) {
+        if (!changes.hasNext()) {
+            return;
+        }
+        Path file = directory.resolve(INGESTED);
+        change(() -> {
+            try {
+                // After a crash it may be a second name of a table that is in use.
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                throw new StorageException("cannot delete " + file + BasePath.advised(e), e);
+            }
+            try (EnvOptions environment = new EnvOptions();
+                    SstFileWriter writer = new SstFileWriter(environment, tableOptions);
+                    IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(true)) {
+                writer.open(file.toString());
+                while (changes.hasNext()) {
+                    Change change = changes.next();
+                    Optional<byte[]> value = change.value();
+                    if (value.isPresent()) {
+                        writer.put(change.key(), value.get());
+                    } else {
+                        writer.delete(change.key());
+                    }
+                }
+                writer.finish();
+                readAhead(file);
+                rocks.ingestExternalFile(handle(column), List.of(file.toString()), ingestion);
+            }
+        });
+    }
+
+    /** The writer drops its file from the system's cache. Without this, the next blocks would wait for the disk at each key. */
+    private static void readAhead(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] part = new byte[1 << 16];
+            while (in.read(part) >= 0) {
+                // Reading is the purpose.
+            }
+        } catch (IOException e) {
+            throw new StorageException("cannot read " + file + BasePath.advised(e), e);
+        }
+    }
+
+    /** Starts to write the buffers to table files in the background. */
+    public void flushSoon() {
+        flush(false);
+    }
+
+    /** Writes the buffers of all columns to table files. This frees the log, which is long if one column changes rarely. */
+    public void flush() {
+        flush(true);
+    }
+
+    private void flush(boolean wait) {
+        whileOpen("write to", () -> {
+            try (FlushOptions options = new FlushOptions().setWaitForFlush(wait).setAllowWriteStall(true)) {
+                rocks.flush(options, new ArrayList<>(columns.values()));
+                return true;
+            }
+        });
+    }
+
+    /** Reads all table files, and compares them with their checksums. */
+    public void verifyChecksums() {
+        whileOpen("read", () -> {
+            rocks.verifyChecksum();
+            return true;
+        });
+    }
+
+    /**
+     * Rewrites the table files that hold keys of a range, which frees the space of deleted entries. Takes long if the
+     * files are large. A column whose compaction has failed is left as it is.
+     *
+     * @return false if it ended early, because the database is being closed
+     */
+    public boolean compact(Column column, byte[] from, byte[] to) {
+        return whileOpen("write to", () -> {
+            try {
+                if (!uncompacted.contains(column)) {
+                    rocks.compactRange(handle(column), from, to, compaction);
+                }
+            } catch (RocksDBException e) {
+                if (BackgroundErrors.isPermanent(e.getStatus())) {
+                    compactionFailed(column, e.getStatus());
+                } else if (!compaction.canceled()) {
+                    throw e;
+                }
+            }
+            return !compaction.canceled();
+        });
+    }
+
+    /**
+     * Copies the current content to a new database, whose directory must not exist yet. Table files are hard-linked.
+     */
+    public void checkpoint(Path target) {
+        whileOpen("read", () -> {
+            try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+                checkpoint.createCheckpoint(target.toString());
+                damage.saveIn(target);
+                return true;
+            } catch (RocksDBException e) {
+                throw new StorageException(
+                        "cannot make a checkpoint of the database in " + target + BasePath.advised(e.getMessage()), e);
+            }
+        });
+    }
+
+    /** The size of a column's table files, in bytes. */
+    public long tableBytes(Column column) {
+        return whileOpen("read", () -> rocks.getLongProperty(handle(column), "rocksdb.live-sst-files-size"));
+    }
+
+    /** Blocks until all writes so far are durable. */
+    public void sync() {
+        change(rocks::syncWal);
+    }
+
+    /** Tells whether all views that are open now have been closed. Until then they keep what was deleted after they began. */
+    public BooleanSupplier whenViewsClosed() {
+        List<View> now = List.copyOf(views);
+        return () -> now.stream().noneMatch(views::contains);
+    }
+
+    /** A consistent view of the current content. */
+    public View view() {
+        return whileOpen("read", View::new);
+    }
+
+    /** A consistent view of the database that later writes do not change. Keeps old data on disk until it is closed. */
+    public final class View implements AutoCloseable {
+        private final Snapshot snapshot = rocks.getSnapshot();
+        private final ReadOptions at = new ReadOptions().setSnapshot(snapshot);
+
+        private View() {
+            views.add(this);
+        }
+
+        public Optional<byte[]> get(Column column, byte[] key) {
+            return reading(column, () -> {
+                requireOpen();
+                return read(column, key, at);
+            });
+        }
+
+        /** Entries as by {@link Database#range}. */
+        public List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
+            return reading(column, () -> {
+                requireOpen();
+                return Database.this.range(column, from, to, bytes, at);
+            });
+        }
+
+        /** Throws if this view or the database is closed. */
+        public void requireOpen() {
+            if (!views.contains(this)) {
+                throw new IllegalStateException("this view is closed");
+            }
+        }
+
+        /** Must not be called during a {@link #get} of this view. */
+        @Override
+        public void close() {
+            Lock lock = open.readLock();
+            lock.lock();
+            try {
+                release();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void release() {
+            if (views.remove(this)) {
+                at.close();
+                rocks.releaseSnapshot(snapshot);
+                snapshot.close();
+            }
+        }
+    }
+
+    /** Waits for running calls, then closes the database. Writes that were not synced may be lost, as in a crash. */
+    @Override
+    public void close() {
+        if (compaction.isOwningHandle()) {
+            compaction.setCanceled(true);
+        }
+        Lock lock = open.writeLock();
+        lock.lock();
+        try {
+            if (!closed) {
+                closed = true;
+                List.copyOf(views).forEach(View::release);
+                release(natives);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The parts that could not be read. Never waits for the disk. */
+    public List<DatabaseDamage> damage() {
+        return damage.all();
+    }
+
+    /** Ends the compactions of a column. That also lifts RocksDB's limit on new tables, at which writes would block. */
+    void compactionFailed(Column column, Status status) {
+        unlessClosing(() -> {
+            if (uncompacted.add(column)) {
+                damage.add(column, String.valueOf(status.getState()), DamageRegistry.provesCorruption(status));
+                rocks.setOptions(
+                        handle(column),
+                        MutableColumnFamilyOptions.builder()
+                                .setDisableAutoCompactions(true)
+                                .build());
+            }
+        });
+    }
+
+    /** Fails all further writes, and those that wait for a flush. */
+    void writeFailed(Status status) {
+        if (failure == null) {
+            failure = explained(directory, "write to", new RocksDBException(status));
+        }
+        unlessClosing(() -> rocks.cancelAllBackgroundWork(false));
+    }
+
+    /** For RocksDB's threads. They must not wait for the lock, as {@link #close} holds it while it waits for them. */
+    private void unlessClosing(Write call) {
+        Lock lock = open.readLock();
+        if (lock.tryLock()) {
+            try {
+                if (!closed) {
+                    call.run();
+                }
+            } catch (RocksDBException e) {
+                failure = explained(directory, "write to", e);
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /** Records that a column holds a wrong value or lacks one, and returns the exception for the reader. */
+    public StorageException damaged(Column column, String what) {
+        damage.add(column, what, true);
+        return damaged(what);
+    }
+
+    public StorageException damaged(String what) {
+        return new StorageException("the database " + directory + " is damaged (" + what + ")" + REPAIR);
+    }
+
+    private static final String REPAIR = ": " + DatabaseDamage.REPLACE;
+
+    private <T> T reading(Column column, Call<T> read) {
+        return whileOpen("read", () -> {
+            try {
+                return read.run();
+            } catch (RocksDBException e) {
+                damage.add(column, String.valueOf(e.getMessage()), DamageRegistry.provesCorruption(e.getStatus()));
+                throw e;
+            }
+        });
+    }
+
+    private Optional<byte[]> read(Column column, byte[] key, ReadOptions options) throws RocksDBException {
+        return columns.containsKey(column)
+                ? Optional.ofNullable(rocks.get(handle(column), options, key))
+                : Optional.empty();
+    }
+
+    private ColumnFamilyHandle handle(Column column) {
+        return Objects.requireNonNull(columns.get(column), "a column is not open");
+    }
+
+    private interface Call<T> {
+        T run() throws RocksDBException;
+    }
+
+    private interface Write {
+        void run() throws RocksDBException;
+    }
+
+    private void explain(String what, Write change) {
+        try {
+            change.run();
+        } catch (RocksDBException e) {
+            throw explained(directory, what, e);
+        }
+    }
+
+    private <T> T whileOpen(String what, Call<T> call) {
+        Lock lock = open.readLock();
+        lock.lock();
+        try {
+            if (closed) {
+                throw new IllegalStateException(CLOSED);
+            }
+            return call.run();
+        } catch (RocksDBException e) {
+            throw explained(directory, what, e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void change(Write change) {
+        whileOpen("write to", () -> {
+            StorageException before = failure;
+            if (before != null) {
+                throw new StorageException("after an earlier failure: " + before.getMessage(), before);
+            }
+            try {
+                explain("write to", change);
+                return true;
+            } catch (StorageException e) {
+                // A write that waited for a failed flush learns only that it was cancelled.
+                StorageException first = Objects.requireNonNullElse(failure, e);
+                failure = first;
+                throw first;
+            }
+        });
+    }
+
+    private static StorageException explained(Path directory, String what, RocksDBException e) {
+        if (DamageRegistry.provesCorruption(e.getStatus())) {
+            return new StorageException(
+                    "the database " + directory + " is damaged (" + e.getMessage() + ")" + REPAIR, e);
+        }
+        return new StorageException(
+                "cannot " + what + " the database " + directory + BasePath.advised(e.getMessage())
+                        + ", then start again",
+                e);
+    }
+
+    private static <T extends AutoCloseable> T keep(Deque<AutoCloseable> natives, T object) {
+        natives.push(object);
+        return object;
+    }
+
+    /**
+     * Closes native objects in the reverse order of creation: columns before the database, the database before its
+     * options.
+     */
+    private static void release(Deque<AutoCloseable> natives) {
+        while (!natives.isEmpty()) {
+            try {
+                natives.pop().close();
+            } catch (Exception e) {
+                throw new IllegalStateException("cannot close a native object", e);
+            }
+        }
+    }
+}

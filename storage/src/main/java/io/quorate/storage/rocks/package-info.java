@@ -1,0 +1,5 @@
+/**
+ * RocksDB: its native library, column families, memory limits, and the detection of corruption.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.storage.rocks;

@@ -1,0 +1,142 @@
+package io.quorate.storage.snapshot;
+
+import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.BasePathLock;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.journal.FileSigningJournal;
+import io.quorate.storage.rocks.RocksLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Creates snapshots of a running node's store. Each snapshot is a separate base path, named by the height of its head.
+ * Only the newest few are kept. A snapshot in which a node was started belongs to that node and is never deleted.
+ * One that is open, as during an export, is deleted later.
+ *
+ * <p>A snapshot contains the chain and its state, but neither keys nor signing journal. Immutable files are
+ * hard-linked, so a snapshot is created quickly and takes space only as the store changes. Not thread-safe.
+ */
+public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
+    public static final int KEPT = 3;
+
+    private static final Pattern NAME = Pattern.compile("[0-9]{1,19}");
+    private static final String UNFINISHED = "unfinished";
+    private static final int TRIES = 5;
+
+    /** A new snapshot with its newest block. */
+    public record Taken(Path path, Head head) {}
+
+    /**
+     * Creates a snapshot, checks that it can be opened, and deletes the oldest surplus ones.
+     *
+     * @throws StorageException if it fails; the store remains usable
+     */
+    public Taken take() {
+        Path directory = base.snapshots();
+        Path unfinished = directory.resolve(UNFINISHED);
+        try {
+            Head head = checkpoint(unfinished);
+            Path named = directory.resolve(head.block().height().toString());
+            if (isUsed(named)) {
+                throw new StorageException(
+                        "a node was started in " + named + ", where this snapshot belongs: take one at a later height");
+            }
+            if (!deleteUnlessOpen(named)) {
+                throw new StorageException(named + " is in use: take a snapshot at a later height");
+            }
+            Files.move(unfinished, named);
+            List<Path> known =
+                    known(directory).stream().filter(path -> !isUsed(path)).toList();
+            for (Path old : known.subList(0, Math.max(0, known.size() - KEPT))) {
+                deleteUnlessOpen(old);
+            }
+            return new Taken(named, head);
+        } catch (IOException e) {
+            throw new StorageException("cannot make a snapshot in " + directory + BasePath.advised(e), e);
+        }
+    }
+
+    /** Whether a node was started in a snapshot. A node always creates a journal. */
+    private static boolean isUsed(Path snapshot) {
+        return FileSigningJournal.isIn(snapshot);
+    }
+
+    /**
+     * Creates a checkpoint whose newest block has its own finalization certificate. If all validators started from
+     * another one, they could not continue, because none would have the certificate that the next block refers to. A
+     * block without its own finalization is normally followed at once by the block that finalized it, so a retry
+     * usually succeeds.
+     */
+    private Head checkpoint(Path target) throws IOException {
+        for (int tries = 0; tries < TRIES; tries++) {
+            delete(target);
+            store.writeState();
+            store.checkpoint(target);
+            try (BasePath opened = BasePath.open(target);
+                    RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL, store.index())) {
+                Head head = copy.head()
+                        .orElseThrow(() -> new StorageException("a snapshot of no block: the chain has none yet"));
+                Height height = head.block().height();
+                if (height.equals(Height.ZERO) || copy.finalization(height).isPresent()) {
+                    return head;
+                }
+            }
+        }
+        throw new StorageException(
+                "the newest block became final by the certificate of a later one, which is not in the"
+                        + " store yet: take the snapshot again once it is");
+    }
+
+    /** The snapshots of a base path, which may be in use, the oldest first. */
+    public static List<Path> in(Path basePath) throws IOException {
+        Path directory = basePath.resolve(BasePath.SNAPSHOTS);
+        return Files.isDirectory(directory) ? known(directory) : List.of();
+    }
+
+    /** The existing snapshots, the oldest first. */
+    private static List<Path> known(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(path ->
+                            NAME.matcher(String.valueOf(path.getFileName())).matches())
+                    .sorted(Comparator.comparingLong(path -> Long.parseLong(String.valueOf(path.getFileName()))))
+                    .toList();
+        }
+    }
+
+    /** Deletes a snapshot; false if it is open, as during an export. */
+    private static boolean deleteUnlessOpen(Path snapshot) throws IOException {
+        if (!BasePath.isIn(snapshot)) {
+            delete(snapshot); // what an interrupted deletion has left
+            return true;
+        }
+        try {
+            BasePathLock lock = BasePathLock.exclusive(snapshot);
+            try (lock) {
+                delete(snapshot);
+            }
+            return true;
+        } catch (StorageException e) {
+            return false;
+        }
+    }
+
+    public static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> entries = Files.walk(directory)) {
+            for (Path path : entries.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.quorate.storage.snapshot;
+
+import io.quorate.protocol.port.StagingStore;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/**
+ * The directory {@code restoring} of a base path, in which a {@link StoreRestorer} builds a store. Once that is sealed, {@link
+ * #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
+ */
+public record StagingDirectory(BasePath base, ChainId chain) implements StagingStore.Area {
+    public static final String NAME = "restoring";
+
+    /** The file that holds the height of a complete store. */
+    public static final String SEAL = "sealed";
+
+    static Path in(BasePath base) {
+        return base.root().resolve(NAME);
+    }
+
+    @Override
+    public boolean exists() {
+        return Files.exists(in(base));
+    }
+
+    @Override
+    public StoreRestorer open() {
+        return StoreRestorer.open(base, chain);
+    }
+
+    @Override
+    public void discard() {
+        try {
+            // First, so that a half-deleted store is never installed.
+            if (Files.deleteIfExists(in(base).resolve(SEAL))) {
+                BasePath.syncNames(in(base));
+            }
+            Snapshots.delete(in(base));
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    /** The height of the store that waits to be installed, if there is one. */
+    public Optional<Height> sealed() {
+        Path seal = in(base).resolve(SEAL);
+        if (!Files.exists(seal)
+                || !Files.exists(in(base).resolve(BasePath.DATABASE).resolve("CURRENT"))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new Height(Long.parseLong(Files.readString(seal).strip())));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StorageException(
+                    "cannot read " + seal + ": delete " + in(base) + " to fetch the snapshot again", e);
+        }
+    }
+
+    /** Replaces the base path's store, which must be closed, by the sealed one. Journal and keys are not touched. */
+    public void install() {
+        Path replaced = in(base).resolve("replaced");
+        try {
+            Snapshots.delete(replaced);
+            if (Files.exists(base.database())) {
+                Files.move(base.database(), replaced, StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.move(in(base).resolve(BasePath.DATABASE), base.database(), StandardCopyOption.ATOMIC_MOVE);
+            BasePath.syncNames(base.root());
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        discard();
+    }
+
+    private StorageException failed(IOException e) {
+        return new StorageException("cannot write " + in(base) + BasePath.advised(e), e);
+    }
+}

@@ -1,0 +1,200 @@
+package io.quorate.storage.snapshot;
+
+import io.quorate.protocol.codec.StoredForms;
+import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StagingStore;
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StorageException;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Receipt.Step;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.Records;
+import io.quorate.storage.Records.HeadMark;
+import io.quorate.storage.blocks.RocksBlockStore;
+import io.quorate.storage.rocks.Column;
+import io.quorate.storage.rocks.Database;
+import io.quorate.storage.rocks.RocksLimits;
+import io.quorate.storage.state.StateCache;
+import io.quorate.storage.state.StateView;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes a store that begins with a snapshot instead of genesis: first the state, in parts, then the block that it
+ * follows. The store grows in the {@link StagingDirectory}, and moves to its place when it is complete.
+ * So an interrupted restoration can go on, and is never taken for a whole store. Nothing is verified here. Not
+ * thread-safe.
+ */
+public final class StoreRestorer implements StagingStore {
+
+    private static final byte[] PROGRESS = "restoring".getBytes(StandardCharsets.US_ASCII);
+    private static final long CACHE_BYTES = 16L << 20;
+
+    private final BasePath base;
+    private final Database database;
+    private final StateCache cache = new StateCache(CACHE_BYTES);
+    private boolean open = true;
+
+    private StoreRestorer(BasePath base, Database database) {
+        this.base = base;
+        this.database = database;
+    }
+
+    /** Whether a base path has no blocks yet, so that a store can be restored there. */
+    public static boolean isPossible(BasePath base) {
+        return !Files.exists(base.database().resolve("CURRENT"));
+    }
+
+    /** The restored store takes the place of the directory. That must not cost the remains of a damaged one. */
+    private static void checkReplaceable(BasePath base) {
+        if (Files.isSymbolicLink(base.database())) {
+            throw new StorageException(
+                    base.database()
+                            + " is a link, which a snapshot would replace: remove it, and put the whole base path on that volume");
+        }
+        RocksBlockStore.refuseRemains(base);
+    }
+
+    /** Begins to restore the store of a base path, or goes on after an interruption. */
+    public static StoreRestorer open(BasePath base, ChainId chain) {
+        checkReplaceable(base);
+        base.create();
+        Path directory = StagingDirectory.in(base);
+        StagingDirectory staging = new StagingDirectory(base, chain);
+        if (Files.exists(directory.resolve(StagingDirectory.SEAL))
+                || (Files.exists(directory) && !BasePath.isIn(directory))) {
+            staging.discard(); // installing or deleting it was interrupted
+        }
+        BasePath own = BasePath.open(directory);
+        boolean opened = false;
+        try {
+            Database database = Database.open(own.database(), base.libraryFallback(), RocksLimits.DEFAULT);
+            RocksBlockStore.checkChain(own, database, chain);
+            StoreRestorer restorer = new StoreRestorer(own, database);
+            opened = true;
+            if (restorer.progress().isPresent()
+                    || restorer.last(new byte[] {0}, new byte[] {-1}).isEmpty()) {
+                return restorer;
+            }
+            // The end was interrupted, before the store was sealed.
+            restorer.close();
+            staging.discard();
+            return open(base, chain);
+        } finally {
+            if (!opened) {
+                own.close();
+            }
+        }
+    }
+
+    @Override
+    public Optional<byte[]> progress() {
+        return database.get(Column.META, PROGRESS);
+    }
+
+    @Override
+    public ReadableState state() {
+        return key -> cache.get(key, missed -> database.get(Column.STATE, missed.toBytes()));
+    }
+
+    @Override
+    public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
+        return StateView.entries(database.range(Column.STATE, from, to, bytes));
+    }
+
+    @Override
+    public Optional<StateKey> last(byte[] from, byte[] to) {
+        return database.last(Column.STATE, from, to).map(StateKey::of);
+    }
+
+    @Override
+    public void put(StateChanges entries, byte[] progress) {
+        try (Database.Changes changes = database.new Changes()) {
+            entries.entries().forEach((key, value) -> {
+                if (value.isPresent()) {
+                    changes.put(Column.STATE, key.toBytes(), value.get());
+                } else {
+                    changes.delete(Column.STATE, key.toBytes());
+                }
+            });
+            changes.put(Column.META, PROGRESS, progress);
+            changes.write();
+        }
+        cache.commit(entries.entries());
+    }
+
+    @Override
+    public void delete(byte[] from, byte[] to) {
+        try (Database.Changes changes = database.new Changes()) {
+            changes.deleteRange(Column.STATE, from, to);
+            changes.write();
+        }
+        cache.clear();
+    }
+
+    @Override
+    public void seal(Beginning beginning) {
+        Block head = beginning.head();
+        EpochStart epoch = beginning.epoch();
+        try (Database.Changes changes = database.new Changes()) {
+            put(changes, beginning.genesis().block());
+            beginning.genesis().next().ifPresent(first -> put(changes, first));
+            List<Step> origin = beginning.origin();
+            origin.stream()
+                    .filter(step -> step.header().id().equals(epoch.block()))
+                    .forEach(boundary -> put(changes, boundary.header(), boundary.certificate()));
+            put(changes, epoch);
+            if (origin.isEmpty()) {
+                changes.put(
+                        Column.RECEIPTS,
+                        Records.key(head.height()),
+                        StoredForms.encode(beginning.genesis().receipts()));
+            } else {
+                put(changes, head.header(), origin.get(origin.size() - 1).certificate());
+                put(changes, head);
+                changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encode(origin.toArray(Step[]::new)));
+            }
+            changes.put(Column.META, RocksBlockStore.OLDEST, Records.key(head.height()));
+            changes.put(Column.META, RocksBlockStore.HEAD, Records.encode(new HeadMark(head.height(), epoch.epoch())));
+            changes.delete(Column.META, PROGRESS);
+            changes.writeDurably();
+        }
+        close();
+        BasePath.writeDurably(base.root(), StagingDirectory.SEAL, head.height().number() + "\n");
+    }
+
+    private static void put(Database.Changes changes, Block block) {
+        byte[] height = Records.key(block.height());
+        changes.put(Column.BLOCKS, height, StoredForms.encode(block));
+        changes.put(Column.IDS, block.id().hash().toBytes(), height);
+    }
+
+    /** Writes only the header of a block. */
+    private static void put(Database.Changes changes, BlockHeader header, Certificate finalization) {
+        byte[] height = Records.key(header.height());
+        changes.put(Column.BLOCKS, height, StoredForms.encode(Block.of(header, List.of())));
+        changes.put(Column.CERTIFICATES, height, StoredForms.encode(finalization));
+    }
+
+    private static void put(Database.Changes changes, EpochStart start) {
+        changes.put(Column.EPOCHS, Records.key(start.epoch()), Records.encode(start));
+    }
+
+    @Override
+    public void close() {
+        if (open) {
+            open = false;
+            database.close();
+            base.close();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.quorate.storage.state;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.IntFunction;
+
+/**
+ * Hands out memory outside Java's heap, and uses it again when it comes back. Java itself would free it only at a full
+ * garbage collection. The pool is as large as the most that was in use at one time, up to a limit.
+ * Thread-safe.
+ */
+final class ChunkPool {
+    static final int CHUNK_BYTES = 1 << 20;
+
+    private final Deque<ByteBuffer> free = new ArrayDeque<>();
+
+    private final IntFunction<ByteBuffer> allocator;
+    private long unallocated;
+
+    /** A pool that takes about this much memory outside the heap at most. */
+    ChunkPool(long maxBytes) {
+        this(maxBytes, ByteBuffer::allocateDirect);
+    }
+
+    ChunkPool(long maxBytes, IntFunction<ByteBuffer> allocator) {
+        this.unallocated = maxBytes;
+        this.allocator = allocator;
+    }
+
+    /** A chunk of at least this size, with any content. Chunks above the usual size or the limit are on the heap. */
+    synchronized ByteBuffer take(int bytes) {
+        if (bytes > CHUNK_BYTES || (free.isEmpty() && unallocated <= 0)) {
+            return ByteBuffer.allocate(Math.max(bytes, CHUNK_BYTES));
+        }
+        return free.isEmpty() ? allocate() : free.pop();
+    }
+
+    private ByteBuffer allocate() {
+        unallocated -= CHUNK_BYTES;
+        try {
+            return allocator.apply(CHUNK_BYTES);
+        } catch (OutOfMemoryError takenByTheNetwork) {
+            // Strangers may cause this, so it must not stop the node. Each further try would wait for a collection.
+            unallocated = 0;
+            return ByteBuffer.allocate(CHUNK_BYTES);
+        }
+    }
+
+    synchronized void giveBack(ByteBuffer chunk) {
+        if (chunk.isDirect()) {
+            free.push(chunk);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.quorate.storage.state;
+
+import io.quorate.protocol.port.SortedState;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.rocks.Column;
+import io.quorate.storage.rocks.Database;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The state at one height, read from a snapshot of the database and from what was not written yet. */
+public final class StateView implements StateSnapshot, SortedState {
+    private final Database.View view;
+    private final RecentState.Values recent;
+    private final Runnable onClose;
+    private boolean closed;
+    /** The recent keys in order, made when a range is read first. */
+    private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
+
+    StateView(Database.View view, RecentState.Values recent, Runnable onClose) {
+        this.view = view;
+        this.recent = recent;
+        this.onClose = onClose;
+    }
+
+    @Override
+    public Height height() {
+        return new Height(recent.at());
+    }
+
+    @Override
+    public Optional<byte[]> get(StateKey key) {
+        view.requireOpen();
+        return recent.get(key).orElseGet(() -> view.get(Column.STATE, key.toBytes()));
+    }
+
+    @Override
+    public List<StateEntry> entries(byte[] from, byte[] to, int bytes) {
+        NavigableSet<StateKey> changed = sorted.orElseGet(recent::keys);
+        sorted = Optional.of(changed);
+        NavigableSet<StateKey> left = changed.subSet(StateKey.of(from), true, StateKey.of(to), false);
+        byte[] next = from;
+        List<StateEntry> entries = new ArrayList<>();
+        long read = 0;
+        while (true) {
+            List<StateEntry> stored = entries(view.range(Column.STATE, next, to, bytes));
+            boolean last = StateEntry.bytes(stored) < bytes;
+            TreeMap<StateKey, Optional<byte[]>> merged = new TreeMap<>();
+            stored.forEach(entry -> merged.put(entry.key(), Optional.of(entry.value())));
+            long added = 0;
+            for (StateKey key : last ? left : left.headSet(merged.lastKey(), true)) {
+                if (added >= bytes) {
+                    break; // the answer ends before this key
+                }
+                recent.get(key).ifPresent(value -> merged.put(key, value));
+                added += merged.getOrDefault(key, Optional.empty())
+                        .map(value -> key.length() + value.length)
+                        .orElse(0);
+            }
+            List<StateEntry> more = firstOf(merged, bytes - read);
+            entries.addAll(more);
+            read += StateEntry.bytes(more);
+            if (last || read >= bytes) {
+                return entries;
+            }
+            // Some of what was read has been deleted since, or is shorter now.
+            left = left.tailSet(merged.lastKey(), false);
+            next = merged.lastKey().successor();
+        }
+    }
+
+    private static List<StateEntry> firstOf(SortedMap<StateKey, Optional<byte[]>> merged, long bytes) {
+        List<StateEntry> entries = new ArrayList<>();
+        long read = 0;
+        for (Map.Entry<StateKey, Optional<byte[]>> entry : merged.entrySet()) {
+            if (read >= bytes) {
+                break;
+            }
+            if (entry.getValue().isPresent()) {
+                byte[] value = entry.getValue().get();
+                entries.add(new StateEntry(entry.getKey(), value));
+                read += entry.getKey().length() + value.length;
+            }
+        }
+        return entries;
+    }
+
+    public static List<StateEntry> entries(List<Database.Entry> stored) {
+        return stored.stream()
+                .map(entry -> new StateEntry(StateKey.of(entry.key()), entry.value()))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            view.close();
+            onClose.run();
+        }
+    }
+}

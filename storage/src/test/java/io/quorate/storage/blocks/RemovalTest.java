@@ -1,0 +1,203 @@
+package io.quorate.storage.blocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.protocol.port.BlockStore.Commit;
+import io.quorate.protocol.port.StateIndex;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.BasePath;
+import io.quorate.storage.StoredSamples;
+import io.quorate.storage.rocks.RocksLimits;
+import io.quorate.storage.state.StateView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * network.md, Snapshots, pruning: old blocks are removed, but the blocks that connect the present to genesis are kept.
+ */
+class RemovalTest {
+    private static final int BLOCKS = 300;
+    private static final Height BELOW = new Height(203);
+
+    @TempDir
+    Path directory;
+
+    private final List<Commit> commits = new ArrayList<>();
+
+    private RocksBlockStore filled(BasePath base) {
+        RocksBlockStore store = open(base);
+        StoredSamples.Chain chain = new StoredSamples.Chain(1);
+        for (int i = 0; i < BLOCKS; i++) {
+            commits.add(chain.next());
+            store.commit(commits.get(i));
+        }
+        store.sync();
+        return store;
+    }
+
+    private static RocksBlockStore open(BasePath base) {
+        return RocksBlockStore.open(base, StoredSamples.CHAIN, RocksLimits.DEFAULT, StateIndex.NONE);
+    }
+
+    @Test
+    void oldBlocksAreRemovedExceptTheLastOfEachEpoch() {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = filled(base)) {
+            int removed = store.pruneBlocks(BELOW, 1_000);
+
+            assertThat(removed).isEqualTo(203 - (int) lastOfEpochs(BELOW));
+            assertThat(store.oldest()).isEqualTo(BELOW);
+            for (Commit commit : commits) {
+                if (BELOW.isAfter(commit.block().height()) && commit.next().isEmpty()) {
+                    assertGone(store, commit);
+                } else {
+                    assertWhole(store, commit);
+                }
+            }
+        }
+    }
+
+    @Test
+    void removalContinuesWithTheNextCallAndAfterARestart() {
+        try (BasePath base = BasePath.open(directory)) {
+            try (RocksBlockStore store = filled(base)) {
+                int removed = store.pruneBlocks(BELOW, 100);
+
+                assertThat(store.oldest()).isEqualTo(new Height(100));
+                assertThat(removed).isEqualTo(100 - (int) lastOfEpochs(new Height(100)));
+                store.sync();
+            }
+            try (RocksBlockStore store = open(base)) {
+                assertThat(store.oldest()).isEqualTo(new Height(100));
+                store.pruneBlocks(BELOW, 1_000);
+                assertThat(store.pruneBlocks(BELOW, 1_000)).as("a third time").isZero();
+                assertThat(store.pruneBlocks(new Height(7), 1_000))
+                        .as("below the removed blocks")
+                        .isZero();
+                assertThat(store.oldest()).isEqualTo(BELOW);
+                assertWhole(store, commits.get(203));
+            }
+        }
+    }
+
+    @Test
+    void theHeadIsNeverRemoved() {
+        try (BasePath base = BasePath.open(directory);
+                RocksBlockStore store = filled(base)) {
+            assertThatThrownBy(() -> store.pruneBlocks(new Height(BLOCKS), 1_000))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("above the head");
+            store.pruneBlocks(new Height(BLOCKS - 1), 1_000);
+            assertWhole(store, commits.get(BLOCKS - 1));
+        }
+    }
+
+    @Test
+    void removedBlocksFreeTheirDiskSpace() throws IOException {
+        int blocks = 2_000;
+        try (BasePath base = BasePath.open(directory)) {
+            long before = fill(base, blocks);
+            try (RocksBlockStore store = open(base)) {
+                store.pruneBlocks(new Height(blocks - 100), blocks);
+                store.reclaimSpace();
+                assertThat(store.block(new Height(blocks - 100))).isPresent();
+            }
+
+            // Of each five blocks one is the last of its epoch, and stays.
+            assertThat(dataBytes(base)).isLessThan(before / 3);
+        }
+    }
+
+    /** A running node always has such views: the snapshots that it serves to peers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void spaceThatAViewHoldsIsFreedOnceItIsClosed(boolean restart) throws IOException {
+        int blocks = 2_000;
+        try (BasePath base = BasePath.open(directory)) {
+            long before = fill(base, blocks);
+            RocksBlockStore store = open(base);
+            try (var view = store.snapshot()) {
+                store.pruneBlocks(new Height(view.height().number() - 99), blocks);
+                store.reclaimSpace();
+                assertThat(store.canReclaimSpace()).isFalse();
+            }
+            if (restart) {
+                store.close();
+            }
+            try (RocksBlockStore later = restart ? open(base) : store) {
+                assertThat(later.canReclaimSpace()).isTrue();
+                // A running node always holds a newer view: the snapshot that it serves.
+                CompletableFuture<StateView> served = new CompletableFuture<>();
+                later.snapshotOnDisk(served::complete);
+                try (StateView newer = served.join()) {
+                    later.reclaimSpace();
+                    assertThat(newer.height().number()).isGreaterThanOrEqualTo(blocks - 1);
+                }
+                assertThat(later.canReclaimSpace()).isFalse();
+            }
+
+            assertThat(dataBytes(base)).isLessThan(before / 3);
+        }
+    }
+
+    /** Commits blocks, closes the store, and returns its size. */
+    private static long fill(BasePath base, int blocks) throws IOException {
+        try (RocksBlockStore store = open(base)) {
+            StoredSamples.Chain chain = new StoredSamples.Chain(1);
+            for (int i = 0; i < blocks; i++) {
+                store.commit(chain.next());
+            }
+        }
+        return dataBytes(base);
+    }
+
+    /**
+     * Size of the table files and of the log of writes. The store must be closed: while RocksDB merges files in the
+     * background, the old ones and the new one are both there.
+     */
+    private static long dataBytes(BasePath base) throws IOException {
+        try (Stream<Path> files = Files.list(base.database())) {
+            return files.filter(file -> file.toString().matches(".*\\.(sst|log)"))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
+    }
+
+    private long lastOfEpochs(Height below) {
+        return commits.stream()
+                .filter(commit ->
+                        below.isAfter(commit.block().height()) && commit.next().isPresent())
+                .count();
+    }
+
+    private static void assertGone(RocksBlockStore store, Commit commit) {
+        Block block = commit.block();
+        assertThat(store.block(block.height())).isEmpty();
+        assertThat(store.block(block.id())).isEmpty();
+        assertThat(store.receipts(block.height())).isEmpty();
+        assertThat(store.events(block.height())).isEmpty();
+        assertThat(store.finalization(block.height())).isEmpty();
+        block.transactions().forEach(each -> assertThat(store.locate(each.id())).isEmpty());
+    }
+
+    private static void assertWhole(RocksBlockStore store, Commit commit) {
+        Block block = commit.block();
+        assertThat(store.block(block.height())).contains(block);
+        assertThat(store.block(block.id())).contains(block);
+        assertThat(store.receipts(block.height())).contains(commit.receipts());
+        assertThat(store.events(block.height())).isEqualTo(commit.events());
+        assertThat(store.finalization(block.height())).isEqualTo(commit.finalization());
+        block.transactions().forEach(each -> assertThat(store.locate(each.id())).isPresent());
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorate.storage.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.protocol.checkpoint.StateDisk;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class DatabaseTest {
+    private static final byte[] KEY = {1};
+
+    @TempDir
+    Path directory = Path.of("");
+
+    /** The node may stop during an operator's maintenance. */
+    @Test
+    void closingWaitsForAnOpenBatchOfChanges() throws InterruptedException {
+        Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL);
+        Thread closer = new Thread(database::close);
+        try (Database.Changes changes = database.new Changes()) {
+            closer.start();
+            while (closer.getState() != Thread.State.WAITING && closer.getState() != Thread.State.TERMINATED) {
+                Thread.onSpinWait();
+            }
+            assertThat(closer.getState()).isEqualTo(Thread.State.WAITING);
+            changes.put(Column.META, KEY, KEY);
+            changes.delete(Column.META, KEY);
+            changes.write();
+        }
+        closer.join();
+
+        assertThatThrownBy(() -> database.new Changes())
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("closed");
+    }
+
+    /** To open a table of the state reads its whole filter and index. Each block that had to do so took 300 ms. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void allTablesStayOpenWhileTheyAreFewerThanTheLimit() throws IOException {
+        int tables = 40;
+        Path files = directory.toRealPath().resolve("db");
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            for (int table = 0; table < tables; table++) {
+                StateDisk.Change change = new StateDisk.Change(new byte[] {(byte) table}, Optional.of(new byte[1]));
+                database.ingest(Column.STATE, List.of(change).iterator());
+            }
+            for (int table = 0; table < tables; table++) {
+                assertThat(database.get(Column.STATE, new byte[] {(byte) table}))
+                        .isPresent();
+            }
+
+            assertThat(openTables(files)).isEqualTo(tables);
+        }
+    }
+
+    private static long openTables(Path files) throws IOException {
+        Set<Path> open = new HashSet<>();
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    open.add(Files.readSymbolicLink(descriptor));
+                } catch (NoSuchFileException e) {
+                    // Another thread has closed it.
+                }
+            }
+        }
+        return open.stream()
+                .filter(file -> file.startsWith(files) && file.toString().endsWith(".sst"))
+                .count();
+    }
+}

@@ -1,0 +1,160 @@
+package io.quorate.storage.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateIndex;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Height;
+import io.quorate.storage.rocks.Column;
+import io.quorate.storage.rocks.Database;
+import io.quorate.storage.rocks.RocksLimits;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecentStateTest {
+    private static final int KEYS = 60;
+
+    @TempDir
+    private Path directory;
+
+    private record Seen(StateView view, TreeMap<StateKey, byte[]> state) {}
+
+    /** Small layers, so that checkpoints are written all the time. */
+    @Test
+    void everyViewShowsTheStateAtItsHeightWhateverIsWrittenMeanwhile() {
+        for (int seed = 0; seed < 8; seed++) {
+            Random random = new Random(seed);
+            try (Database database = Database.open(directory.resolve("db" + seed), directory, RocksLimits.SMALL);
+                    RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 5_000)) {
+                TreeMap<StateKey, byte[]> state = new TreeMap<>();
+                List<Seen> views = new ArrayList<>();
+                for (int height = 1; height <= 300; height++) {
+                    recent.commit(new Height(height), randomChanges(random, state), 0);
+                    if (random.nextInt(20) == 0) {
+                        recent.beginCheckpoint(StateView::close);
+                    }
+                    if (random.nextInt(5) == 0) {
+                        views.add(new Seen(recent.view(), new TreeMap<>(state)));
+                    }
+                    if (!views.isEmpty() && random.nextInt(5) == 0) {
+                        Seen seen = views.remove(random.nextInt(views.size()));
+                        assertShows(seen, random);
+                        seen.view.close();
+                    }
+                    for (int i = 0; i < KEYS; i++) {
+                        assertThat(recent.get(key(i)).map(ByteBuffer::wrap)).isEqualTo(value(state, i));
+                    }
+                }
+                views.forEach(seen -> assertShows(seen, random));
+            }
+        }
+    }
+
+    /** RocksDB makes the name it is given a second name of the new table, and a kill may leave both. */
+    @Test
+    void aTableThatACrashLeftWithTwoNamesIsNotOverwritten() throws IOException {
+        Path db = directory.resolve("db");
+        try (Database database = Database.open(db, directory, RocksLimits.SMALL);
+                RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 1 << 20)) {
+            recent.commit(new Height(1), put(1), 0);
+            recent.checkpoint();
+            try (Stream<Path> tables =
+                    Files.list(db).filter(file -> file.toString().endsWith(".sst"))) {
+                Files.createLink(db.resolve("ingested"), tables.findFirst().orElseThrow());
+            }
+            recent.commit(new Height(2), put(2), 0);
+            recent.checkpoint();
+        }
+        try (Database database = Database.open(db, directory, RocksLimits.SMALL)) {
+            assertThat(database.get(Column.STATE, key(1).toBytes())).isPresent();
+            assertThat(database.get(Column.STATE, key(2).toBytes())).isPresent();
+        }
+    }
+
+    @Test
+    void readsOfClientsCauseNoCheckpoint() {
+        try (Database database = Database.open(directory.resolve("db"), directory, RocksLimits.SMALL)) {
+            try (RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 50_000)) {
+                recent.commit(new Height(1), put(1), 0);
+                CompletableFuture.runAsync(
+                                () -> IntStream.range(0, 5_000).forEach(i -> recent.get(StateKey.of("absent " + i))))
+                        .join();
+                recent.commit(new Height(2), put(2), 0);
+            }
+            assertThat(database.get(Column.STATE, key(1).toBytes())).isEmpty();
+        }
+    }
+
+    private static StateChanges put(int number) {
+        return new StateChanges(new TreeMap<>(Map.of(key(number), Optional.of(new byte[10_000]))));
+    }
+
+    private static StateChanges randomChanges(Random random, Map<StateKey, byte[]> state) {
+        TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
+        for (int i = random.nextInt(10); i >= 0; i--) {
+            StateKey key = key(random.nextInt(KEYS));
+            if (random.nextInt(3) == 0) {
+                changes.put(key, Optional.empty());
+                state.remove(key);
+            } else {
+                byte[] value = new byte[random.nextInt(100)];
+                random.nextBytes(value);
+                changes.put(key, Optional.of(value));
+                state.put(key, value);
+            }
+        }
+        return new StateChanges(changes);
+    }
+
+    private static void assertShows(Seen seen, Random random) {
+        for (int i = 0; i < KEYS; i++) {
+            assertThat(seen.view.get(key(i)).map(ByteBuffer::wrap)).isEqualTo(value(seen.state, i));
+        }
+        List<StateKey> keys = new ArrayList<>();
+        byte[] from = {0};
+        List<StateEntry> part = seen.view.entries(from, new byte[] {-1}, 1 + random.nextInt(500));
+        while (!part.isEmpty()) {
+            part.forEach(entry -> {
+                assertThat(entry.value()).isEqualTo(seen.state.get(entry.key()));
+                keys.add(entry.key());
+            });
+            byte[] last = part.get(part.size() - 1).key().toBytes();
+            part = seen.view.entries(Arrays.copyOf(last, last.length + 1), new byte[] {-1}, 1 + random.nextInt(500));
+        }
+        assertThat(keys).containsExactlyElementsOf(seen.state.keySet());
+
+        int bytes = 1 + random.nextInt(500);
+        List<StateEntry> first = seen.view.entries(from, new byte[] {-1}, bytes);
+        if (StateEntry.bytes(first) < bytes) {
+            assertThat(first).as("callers take a short part for the last").hasSameSizeAs(keys);
+        }
+    }
+
+    private static Optional<ByteBuffer> value(Map<StateKey, byte[]> state, int number) {
+        return Optional.ofNullable(state.get(key(number))).map(ByteBuffer::wrap);
+    }
+
+    private static StateKey key(int number) {
+        // Long common prefixes, keys that begin with others, and bytes of both signs.
+        byte[] key = new byte[2 + number % 10];
+        key[0] = 1;
+        key[key.length - 1] = (byte) (number / 10 * 51);
+        return StateKey.of(key);
+    }
+}

@@ -3,12 +3,12 @@ groups:
     rules:
       - alert: NoFinality
         expr: changes(finality_height[30s]) == 0
-        for: 10s # what was scraped once has not changed either
+        for: 10s # a series with a single sample also has no changes
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has seen no block become final for 30 s"
-          description: "Ask the node why it waits: quorate status, or the RPC method consensus.state."
+          summary: "{{ $labels.instance }} has finalized no block for 30 s"
+          description: "Run quorate status, or call consensus.state, to see what the node is waiting for."
 
       - alert: NodeDown
         expr: up{job="quorate"} == 0
@@ -16,7 +16,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} does not answer its scrapes"
+          summary: "{{ $labels.instance }} cannot be scraped"
 
       - alert: ValidatorDoesNotSign
         expr: consensus_signing == 0
@@ -24,8 +24,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "the validator {{ $labels.instance }} signs nothing: {{ $labels.reason }}"
-          description: "quorate diagnose, asked of that node, says what to do."
+          summary: "the validator {{ $labels.instance }} is not signing: {{ $labels.reason }}"
+          description: "Run quorate diagnose against that node."
 
       - alert: ValidatorMissing
         expr: consensus_validator_silence_seconds > 30 or increase(consensus_vote_missing_total[1m]) > 10
@@ -33,15 +33,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} misses the votes of {{ $labels.validator }}"
-          description: "quorate diagnose, asked of that validator, says whether it signs; if it does not answer, it is down."
+          summary: "{{ $labels.instance }} is missing votes from {{ $labels.validator }}"
+          description: "Run quorate diagnose against that validator to see whether it is signing. If it does not respond, it is down."
 
       - alert: EvidenceSeen
         expr: increase(byzantine_nodes_detected_total[10m]) > 0
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} saw a validator break a rule: {{ $labels.reason }}"
+          summary: "{{ $labels.instance }} detected validator misbehaviour: {{ $labels.reason }}"
 
       - alert: DiskFilling
         expr: disk_free_bytes / disk_total_bytes < 0.1 or (predict_linear(disk_free_bytes[6h], 86400) < 0 and disk_free_bytes offset 6h)
@@ -57,7 +57,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot read a part of its database"
-          description: "quorate diagnose, asked of that node, names the files and says what to do."
+          description: "Run quorate diagnose against that node for the damaged files and the recovery steps."
 
       - alert: DiskStalled
         expr: max_over_time(storage_stall_seconds[5m]) > 0
@@ -73,8 +73,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the clock of {{ $labels.instance }} is {{ $value }} s ahead of those of most validators"
-          description: "Blocks more than 2 s ahead of a validator's clock wait: synchronise the time of this machine."
+          summary: "the clock of {{ $labels.instance }} differs by {{ $value }} s from most validators' clocks"
+          description: "Validators delay their vote on a block more than 2 s ahead of their clock. Check NTP on this machine."
 
       - alert: ValidatorClockDrift
         expr: max by (validator) (abs(validator_clock_offset_seconds)) > 1
@@ -82,5 +82,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the clock of {{ $labels.validator }} is {{ $value }} s off those of most validators"
-          description: "Synchronise the time of its machine."
+          summary: "the clock of {{ $labels.validator }} differs by {{ $value }} s from most validators' clocks"
+          description: "Check NTP on that validator's machine."

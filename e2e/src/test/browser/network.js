@@ -20,7 +20,7 @@ run(async () => {
     .filter((row) => /(notarize|finalize) \d/.test(row.cells[3].textContent)).length >= 3);
   await untilSays(page, '#validators tbody', 'this node');
   await untilSays(page, '#validators tbody', 'no faults');
-  await untilSays(page, '#verdict', 'Blocks become final');
+  await untilSays(page, '#verdict', 'Finalizing blocks');
   await untilSays(page, '#who', 'chain local4 · alice');
 
   // Votes arrive: of one view, and later of another, with the quorum that they make.
@@ -75,7 +75,7 @@ run(async () => {
 
   // It says what is wrong, and who is missing.
   await ask('stop all others');
-  await untilSays(page, '#verdict', 'No block can become final here: too little voting power is connected');
+  await untilSays(page, '#verdict', 'No quorum: too little voting power is connected');
   await untilSays(page, '#why', 'bob, charlie');
   assert.equal(await page.locator('#health').getAttribute('data-level'), 'bad');
   assert.deepEqual(complaints, []);
@@ -87,7 +87,7 @@ run(async () => {
   await untilSays(page, '#verdict', 'Disconnected from the node');
   await ask('start the node');
   await untilSays(page, '#link', 'live');
-  await untilSays(page, '#verdict', 'No block can become final');
+  await untilSays(page, '#verdict', 'No quorum');
   assert.equal(await page.evaluate(() => window.same), true);
   // A browser itself complains of each connection that is refused.
   assert.deepEqual(complaints.filter((text) => !/ERR_CONNECTION_REFUSED|WebSocket connection to .* failed/.test(text)), []);

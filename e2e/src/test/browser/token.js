@@ -16,7 +16,7 @@ run(async () => {
 
   await page.locator('#token-text').fill('wrong');
   await page.locator('#token button').click();
-  await untilSays(page, '#token-answer', 'does not take this token');
+  await untilSays(page, '#token-answer', 'invalid token');
   await page.locator('#token-text').fill('falsch: äß€');
   await page.locator('#token button').click();
   await until(page, () => document.querySelector('#token-text').value === '' && document.body.dataset.link === 'token');
@@ -26,7 +26,7 @@ run(async () => {
   await until(page, () => document.querySelectorAll('#validators tbody tr').length === 1);
   assert.equal(await page.locator('#token').isVisible(), false);
 
-  // It is in this tab's memory, and in no place that stays or is seen.
+  // The token is in session storage only.
   await page.reload();
   await untilSays(page, '#link', 'live');
   assert.deepEqual(await page.evaluate(() => [localStorage.length, document.cookie]), [0, '']);

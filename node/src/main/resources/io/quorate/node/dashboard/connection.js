@@ -1,7 +1,7 @@
-// JSON-RPC over one WebSocket that comes back by itself.
+// JSON-RPC over one WebSocket that reconnects automatically.
 
-const CALL_MILLIS = 10_000;
-const LONGEST_WAIT_MILLIS = 5_000;
+const CALL_TIMEOUT_MILLIS = 10_000;
+const MAX_BACKOFF_MILLIS = 5_000;
 
 export class CallError extends Error {
   constructor({ code, message }) {
@@ -11,8 +11,8 @@ export class CallError extends Error {
 }
 
 /**
- * States, which `onState` is told of: `connecting`, `open`, `waiting` (closed, and tried again by itself),
- * `token` (the node wants one; another one, if one is `known`), `paused`.
+ * States reported to `onState`: `connecting`, `open`, `waiting` (closed, reconnect pending),
+ * `token` (authentication is required; it failed if a token is `known`), `paused`.
  */
 export class Connection {
   #url = new URL('./', location.href);
@@ -38,7 +38,7 @@ export class Connection {
     if (this.#socket === null) this.#open();
   }
 
-  /** Lets go of the socket until `resume`. */
+  /** Closes the socket until `resume`. */
   pause() {
     clearTimeout(this.#timer);
     this.#drop();
@@ -56,8 +56,8 @@ export class Connection {
     if (!this.isOpen) return Promise.reject(new CallError({ code: 0, message: 'not connected' }));
     const id = ++this.#lastId;
     return new Promise((resolve, reject) => {
-      // A network that is gone closes nothing: who gets no answer begins anew.
-      const timer = setTimeout(() => this.#lost(this.#socket), CALL_MILLIS);
+      // A network outage does not close the socket, so a timeout reconnects.
+      const timer = setTimeout(() => this.#lost(this.#socket), CALL_TIMEOUT_MILLIS);
       this.#pending.set(id, { resolve, reject, timer });
       this.#socket.send(JSON.stringify({ jsonrpc: '2.0', id, method, params }));
     });
@@ -69,7 +69,7 @@ export class Connection {
     this.#handlers.onState('connecting');
     const address = new URL(this.#url);
     address.protocol = address.protocol === 'https:' ? 'wss:' : 'ws:';
-    // A browser's socket carries no header of ours but this one, and an address would be kept in logs and histories.
+    // Browsers allow no other custom header on a WebSocket, and a token in the URL would end up in logs.
     const protocols = this.#token === null ? ['quorate'] : ['quorate', `bearer.${encoded(this.#token)}`];
     const socket = new WebSocket(address, protocols);
     this.#socket = socket;
@@ -114,7 +114,7 @@ export class Connection {
   async #lost(socket) {
     if (socket === null || socket !== this.#socket) return;
     this.#drop();
-    const wait = Math.min(LONGEST_WAIT_MILLIS, 500 * 2 ** this.#failures++);
+    const wait = Math.min(MAX_BACKOFF_MILLIS, 500 * 2 ** this.#failures++);
     const refused = !this.#opened && (await this.#isRefused());
     if (this.#socket !== null || document.hidden) return;
     if (refused) {
@@ -126,11 +126,11 @@ export class Connection {
     this.#timer = setTimeout(() => this.#open(), wait);
   }
 
-  /** A socket that is refused does not say why; a call does. */
+  /** A failed WebSocket handshake hides the HTTP status; a plain request shows it. */
   async #isRefused() {
     try {
       const headers = { 'Content-Type': 'application/json' };
-      // A header can't carry every text; then it is asked whether a token is wanted at all.
+      // If the token is not a valid header value, this only checks whether the node requires one.
       if (this.#token !== null && /^[!-~]+$/.test(this.#token)) headers.Authorization = `Bearer ${this.#token}`;
       const body = JSON.stringify({ jsonrpc: '2.0', method: 'chain.head' });
       const answer = await fetch(this.#url, {
@@ -138,7 +138,7 @@ export class Connection {
         headers,
         body,
         cache: 'no-store',
-        signal: AbortSignal.timeout(CALL_MILLIS),
+        signal: AbortSignal.timeout(CALL_TIMEOUT_MILLIS),
       });
       return answer.status === 401;
     } catch {
@@ -147,7 +147,7 @@ export class Connection {
   }
 }
 
-/** In base64url: a subprotocol's name takes few characters. */
+/** In base64url: a subprotocol's name allows only a few special characters. */
 function encoded(token) {
   const bytes = Array.from(new TextEncoder().encode(token), (byte) => String.fromCharCode(byte));
   return btoa(bytes.join('')).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');

@@ -1,5 +1,5 @@
-// The only ways by which this page makes or changes elements. What comes from the network is text, and stays text: it is
-// never parsed as markup, and never becomes the name of an attribute, an address or a style.
+// All DOM changes go through these functions. Data from the network is always treated as text: it is
+// never parsed as markup, and never becomes the name of an attribute, a URL or a style.
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -19,35 +19,35 @@ export function svg(tag, attributes = {}, ...children) {
   return fill(document.createElementNS(SVG, tag), attributes, children);
 }
 
-/** Sets a text only where it differs: what is selected or read aloud is left alone. */
-export function say(element, text) {
+/** Sets the text only if it changed, so that selections and screen readers are not disturbed. */
+export function setText(element, text) {
   const wanted = String(text);
   if (element.textContent !== wanted) element.textContent = wanted;
 }
 
-/** A text of somebody else, which may run in another direction: kept to itself, and whole in the title. */
+/** Shows untrusted text, isolated against bidirectional overrides, with the full text as tooltip. */
 export function quote(element, shown, whole = shown) {
   let inner = element.firstElementChild;
   if (inner === null || inner.tagName !== 'BDI') {
     inner = html('bdi');
     element.replaceChildren(inner);
   }
-  say(inner, shown);
+  setText(inner, shown);
   if (element.title !== whole) element.title = whole;
 }
 
-/** Two texts in one cell, the second of which is left out where there is little room. */
+/** Two texts in one cell, the second of which is hidden on narrow screens. */
 export function pair(element, first, second) {
   if (element.childElementCount !== 2) element.replaceChildren(html('span'), html('span', { class: 'wide' }));
-  say(element.firstElementChild, first);
-  say(element.lastElementChild, second);
+  setText(element.firstElementChild, first);
+  setText(element.lastElementChild, second);
 }
 
 export function mark(element, name, value) {
   if (element.dataset[name] !== value) element.dataset[name] = value;
 }
 
-/** Makes the children of an element be one for each item, by key; what stays is updated in its place. */
+/** Renders one child per item, matched by key; existing children are updated in place. */
 export function each(parent, items, key, make, update) {
   const old = new Map(Array.from(parent.children, (child) => [child.dataset.key, child]));
   let next = parent.firstElementChild;
@@ -69,7 +69,7 @@ export function each(parent, items, key, make, update) {
   for (const gone of old.values()) gone.remove();
 }
 
-/** A table's row of so many cells, the first of which names it. */
+/** A table row with a cell per column; the first is the row header. */
 export function row(columns) {
   const cells = columns.map((kind, index) =>
     html(index === 0 ? 'th' : 'td', { ...(index === 0 ? { scope: 'row' } : {}), ...(kind ? { class: kind } : {}) }));

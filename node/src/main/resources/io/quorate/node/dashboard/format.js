@@ -1,4 +1,4 @@
-// How numbers and times are said. Nothing here takes part in what is decided: it is for people to read.
+// Formats numbers and times for display.
 
 const WHOLE = new Intl.NumberFormat('en');
 
@@ -8,7 +8,7 @@ export function whole(number) {
   return (Number.isSafeInteger(number) ? '' : '≈ ') + WHOLE.format(number);
 }
 
-/** Three digits or so, as far as they say something. */
+/** About three significant digits. */
 export function short(number) {
   return number >= 100 ? WHOLE.format(Math.round(number)) : number.toFixed(number >= 10 ? 1 : 2);
 }
@@ -17,13 +17,13 @@ export function millis(time) {
   return time < 1000 ? `${time >= 100 ? Math.round(time) : time.toFixed(1)} ms` : `${(time / 1000).toFixed(time < 10000 ? 2 : 1)} s`;
 }
 
-/** A round time, for a scale. */
+/** A duration as an axis label. */
 export function tick(time) {
   if (time === 0) return '0';
   return time < 1000 ? `${Number(time.toPrecision(3))} ms` : `${Number((time / 1000).toPrecision(3))} s`;
 }
 
-/** A time that has passed; coarse, so that it does not flicker. */
+/** Elapsed time; coarse, so that it does not flicker. */
 export function ago(time) {
   if (time < 1000) return 'just now';
   if (time < 60_000) return `${Math.floor(time / 1000)} s ago`;
@@ -51,13 +51,13 @@ export function percent(part, all) {
   return `${share >= 10 || Number.isInteger(share) ? Math.round(share) : share.toFixed(1)} %`;
 }
 
-/** Few letters of a long name, which may be anything: the whole is the title of where it is shown. */
-export function clip(text, most) {
+/** Truncates untrusted text with an ellipsis. */
+export function clip(text, maxLength) {
   const letters = Array.from(text);
-  return letters.length <= most ? text : `${letters.slice(0, most - 1).join('')}…`;
+  return letters.length <= maxLength ? text : `${letters.slice(0, maxLength - 1).join('')}…`;
 }
 
-/** What a validator is called: by the name that genesis or itself gave, which may be anything. */
+/** A validator's display name. It is untrusted: a validator may choose its own. */
 export function label(validator) {
   return validator.name ?? `#${validator.index}`;
 }

@@ -1,9 +1,9 @@
-// What this page remembers of final blocks: a bounded time and number, by the node's clock.
+// Recent finalized blocks, bounded in number and in age by the node's clock.
 
 export const WINDOW_SECONDS = 120;
 
-const MOST_BLOCKS = 20_000;
-const MEMORY_MILLIS = (WINDOW_SECONDS + 5) * 1000;
+const MAX_BLOCKS = 20_000;
+const RETENTION_MILLIS = (WINDOW_SECONDS + 5) * 1000;
 
 export class History {
   #blocks = [];
@@ -20,22 +20,22 @@ export class History {
     return Date.now() + this.#offset;
   }
 
-  /** Takes an answer of `consensus.recent`. */
+  /** Adds a result of `consensus.recent`. */
   add({ timeMillis, blocks }) {
     const offset = timeMillis - Date.now();
-    // A step of a few milliseconds is the network's: the plots would tremble.
+    // Ignore small changes: they are network jitter, and would make the plots flicker.
     if (Math.abs(offset - this.#offset) > 250) this.#offset = offset;
     const fresh = blocks.filter((block) => block.height >= this.next);
     if (fresh.length > 0) {
-      // What was final before the oldest that the node remembers is not known: it is no time without blocks.
+      // The time before the node's oldest recent block has no data; it must not show as a time without blocks.
       const gap = this.#blocks.length > 0 && fresh[0].height > this.next;
       if (this.#blocks.length === 0 || gap) this.#begin = fresh[0].finalMillis;
       if (gap) this.#blocks = [];
       this.#blocks.push(...fresh);
     }
-    const oldest = timeMillis - MEMORY_MILLIS;
-    let drop = Math.max(0, this.#blocks.length - MOST_BLOCKS);
-    // The last one stays, whatever its age: it says where to go on.
+    const oldest = timeMillis - RETENTION_MILLIS;
+    let drop = Math.max(0, this.#blocks.length - MAX_BLOCKS);
+    // The last one stays, whatever its age: the next request starts after it.
     while (drop < this.#blocks.length - 1 && this.#blocks[drop].finalMillis < oldest) drop++;
     if (drop > 0) {
       this.#begin = Math.max(this.#begin, this.#blocks[drop - 1].finalMillis);
@@ -43,13 +43,13 @@ export class History {
     }
   }
 
-  /** Forgets all: the node was started again, and may have another chain. */
+  /** Clears the history: the node restarted, and may have another chain. */
   clear() {
     this.#blocks = [];
     this.#begin = Infinity;
   }
 
-  /** The last seconds in figures; latencies in milliseconds, undefined where none is known. */
+  /** Statistics of the last seconds; latencies in milliseconds, undefined where none is known. */
   figures(seconds) {
     const now = this.now();
     const from = now - seconds * 1000;
@@ -67,7 +67,7 @@ export class History {
     };
   }
 
-  /** One for each second of the window, oldest first; `known` tells whether it was watched. */
+  /** One for each second of the window, oldest first; `known` is false if there is no data for it. */
   seconds() {
     const end = Math.floor(this.now() / 1000);
     const all = Array.from({ length: WINDOW_SECONDS }, (_, index) => {

@@ -1,12 +1,12 @@
-// The dashboard of one node: asks it over a WebSocket, and shows what it says. It decides nothing and changes nothing.
+// The dashboard of one node: a read-only view that polls it over a WebSocket.
 
 import { drawVotes, LatencyPlot, RatePlot } from './charts.js';
 import { Connection } from './connection.js';
-import { byId, each, html, mark, say } from './dom.js';
+import { byId, each, html, mark, setText } from './dom.js';
 import { ago, bytes, count, label, millis, percent, short, whole } from './format.js';
 import { History } from './history.js';
 import { showDecisions, showEvidence, showPeers, showValidators } from './tables.js';
-import { judged } from './verdict.js';
+import { summarizeHealth } from './verdict.js';
 
 const TOKEN = 'quorate.token';
 const DECISIONS = 12;
@@ -30,9 +30,9 @@ let decisions = new Map();
 
 // ---- connection
 
-const connection = new Connection({ onState: showLink, onOpen: opened, onEvent: told }, remembered());
+const connection = new Connection({ onState: showLink, onOpen: opened, onEvent }, storedToken());
 
-function remembered() {
+function storedToken() {
   try {
     return sessionStorage.getItem(TOKEN);
   } catch {
@@ -46,12 +46,12 @@ async function opened() {
     await connection.call('subscribe', { topic: 'blocks' });
     await connection.call('subscribe', { topic: 'evidence' });
   } catch (failure) {
-    trouble(failure);
+    showError(failure);
   }
   for (const job of jobs) job.now();
 }
 
-function told({ topic, height, event }) {
+function onEvent({ topic, height, event }) {
   if (topic === 'evidence') {
     evidence.now();
     return;
@@ -63,27 +63,27 @@ function told({ topic, height, event }) {
 
 function finalized(height, timeMillis) {
   if (height >= final.height) final = { height, millis: timeMillis };
-  say(byId('height'), whole(final.height));
+  setText(byId('height'), whole(final.height));
 }
 
 function showLink(what, { known = false } = {}) {
-  // Who watches, or listens, is told once that it is gone: not of each attempt.
+  // Announce a disconnect once, not at each reconnect attempt.
   if (what === 'connecting' && document.body.dataset.link === 'waiting') return;
   const texts = {
     connecting: 'connecting',
     open: 'live',
-    waiting: 'disconnected, trying again',
-    token: 'needs a token',
+    waiting: 'disconnected, reconnecting',
+    token: 'token required',
     paused: 'paused',
   };
-  say(byId('link'), texts[what]);
+  setText(byId('link'), texts[what]);
   mark(document.body, 'link', what);
   byId('token').hidden = what !== 'token';
   if (what === 'token') byId('token-text').focus();
-  say(byId('token-answer'), known ? 'The node does not take this token.' : '');
+  setText(byId('token-answer'), known ? 'Authentication failed: invalid token.' : '');
   if (what === 'waiting') {
-    say(byId('verdict'), 'Disconnected from the node');
-    say(byId('why'), 'What is shown is what it said last.');
+    setText(byId('verdict'), 'Disconnected from the node');
+    setText(byId('why'), 'Showing the last data received.');
     mark(byId('health'), 'level', 'bad');
   }
 }
@@ -100,16 +100,16 @@ byId('token').addEventListener('submit', (event) => {
   connection.useToken(text);
 });
 
-// ---- what is asked, and how often
+// ---- polling
 
-function trouble(failure) {
-  // Code 0 is a connection that was lost, which is shown where the connection is.
-  if (failure.code !== 0) say(byId('trouble'), failure.message);
+function showError(failure) {
+  // Code 0 is a lost connection, which the connection indicator shows.
+  if (failure.code !== 0) setText(byId('trouble'), failure.message);
 }
 
 const jobs = [];
 
-/** Runs a job again and again while connected, never twice at a time, and less often on a node that is slow to answer. */
+/** Runs a job periodically while connected, never concurrently, and backs off if the node is slow. */
 function every(period, work) {
   let busy = false;
   let next = 0;
@@ -120,9 +120,9 @@ function every(period, work) {
     busy = true;
     try {
       await work();
-      say(byId('trouble'), '');
+      setText(byId('trouble'), '');
     } catch (failure) {
-      trouble(failure);
+      showError(failure);
     } finally {
       busy = false;
       const done = performance.now();
@@ -133,7 +133,7 @@ function every(period, work) {
   setInterval(run, Math.min(period, 250));
   const job = {
     now() {
-      // Sooner than its turn, and yet no more often than a slow node can bear.
+      // Run early, but respect the backoff.
       next = Math.min(next, Math.max(earliest, performance.now() + 100));
     },
   };
@@ -147,7 +147,7 @@ const live = every(250, async () => {
     connection.call('consensus.state'),
   ]);
   if (recent.newestHeight !== undefined && recent.newestHeight + 1 < history.next) {
-    history.clear(); // another chain than before the break
+    history.clear(); // the node came back with another chain
     final = { height: 0, millis: 0 };
   } else {
     history.add(recent);
@@ -183,20 +183,20 @@ every(500, async () => {
   decisionsAt = performance.now();
   const { summary } = await connection.call('system.get_state', { limit: DECISIONS, consistency: 'stale' });
   chain = summary.chain;
-  const wholes = await Promise.all(summary.latestDecisions.map(async (line) => {
+  const details = await Promise.all(summary.latestDecisions.map(async (line) => {
     const known = decisions.get(line.topic);
     const same = known && known.status === line.status && known.voteCount === line.voteCount;
     if (same && line.status !== 'OPEN' && known.closedHeight !== undefined) return known;
     return (await connection.call('system.get_state', { decision: line.topic, limit: 0, consistency: 'stale' })).decision;
   }));
-  decisions = new Map(wholes.map((decision) => [decision.topic, decision]));
-  showDecisions(wholes, { opened: summary.decisions, decided: summary.decided });
+  decisions = new Map(details.map((decision) => [decision.topic, decision]));
+  showDecisions(details, { opened: summary.decisions, decided: summary.decided });
 });
 
-// ---- what is shown
+// ---- rendering
 
 /**
- * The newest round in which something came, if it is over or takes its time; else the newest that is over: where rounds take
+ * The newest round with a proposal or vote, if it is complete or slow; else the newest complete one: where rounds take
  * milliseconds, one that has just begun says nothing yet.
  */
 function roundToShow(rounds) {
@@ -217,55 +217,55 @@ function nameOf(index) {
 
 function showRound() {
   finalized(state.finalizedHeight, final.height === state.finalizedHeight ? final.millis : 0);
-  say(byId('height-note'), `epoch ${whole(state.epoch)}, view ${whole(state.view)}`);
+  setText(byId('height-note'), `epoch ${whole(state.epoch)}, view ${whole(state.view)}`);
   for (const step of byId('phases').children) mark(step, 'now', step.dataset.phase === state.phase ? 'yes' : 'no');
   const silent = state.missing.length < (set?.validators.length ?? 0) ? state.missing.map(label).join(', ') : '';
-  say(byId('waiting'), `View ${whole(state.view)}, led by ${label(state.leader)}, waits for ${state.waitingFor}.${silent === '' ? '' : ` No vote yet of ${silent}.`}`);
-  say(byId('who'), `${chain === '' ? '' : `chain ${chain} · `}${state.self ? label(state.self) : 'a follower'}`);
+  setText(byId('waiting'), `View ${whole(state.view)}, led by ${label(state.leader)}, waits for ${state.waitingFor}.${silent === '' ? '' : ` No vote yet from ${silent}.`}`);
+  setText(byId('who'), `${chain === '' ? '' : `chain ${chain} · `}${state.self ? label(state.self) : 'a follower'}`);
   if (set !== undefined && state.epoch !== set.epoch) status.now();
   if (set === undefined || shown === undefined || shown.epoch !== set.epoch) return;
   const after = (kind) => shown.certificates.find((certificate) => certificate.kind === kind)?.afterMicros;
   const begin = shown.proposedMicros ?? 0;
   const outcome = after('finalize') !== undefined ? `final after ${millis(Math.max(0, after('finalize') - begin) / 1000)}`
     : after('nullify') !== undefined ? 'skipped' : after('notarize') !== undefined ? 'notarized' : 'voting';
-  say(byId('round-title'), `View ${whole(shown.view)}`);
-  say(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
+  setText(byId('round-title'), `View ${whole(shown.view)}`);
+  setText(byId('round-place'), `epoch ${whole(shown.epoch)} · led by ${nameOf(shown.leader)} · ${outcome}`);
   const kinds = ['notarize', 'finalize', 'nullify'].filter((kind) => kind !== 'nullify' || shown.votes.some((vote) => vote.kind === kind));
   each(byId('quorums'), kinds, (kind) => kind, () => html('div', {}, html('span'), html('span', { class: 'track' }, html('i')), html('span', { class: 'number' })), (line, kind) => {
     const voters = new Set(shown.votes.filter((vote) => vote.kind === kind).map((vote) => vote.index));
     const power = set.validators.filter((each) => voters.has(each.index)).reduce((sum, each) => sum + each.power, 0);
     const [name, track, amount] = line.children;
     mark(line, 'kind', kind);
-    say(name, kind);
+    setText(name, kind);
     track.style.setProperty('--share', power / set.totalPower);
     track.style.setProperty('--quorum', set.quorumPower / set.totalPower);
-    say(amount, `${whole(power)} of ${whole(set.totalPower)}`);
+    setText(amount, `${whole(power)} of ${whole(set.totalPower)}`);
     amount.title = `a quorum is ${set.quorumPower}`;
   });
-  say(byId('votes-caption'), shown.proposedMicros === undefined ? 'Votes as they came since the view was entered' : 'Votes as they came since the proposal');
+  setText(byId('votes-caption'), shown.proposedMicros === undefined ? 'Vote arrival times since the start of the view' : 'Vote arrival times since the proposal');
   drawVotes(byId('votes'), shown, set.validators.map((validator) => ({ index: validator.index, label: label(validator) })));
 }
 
 function showHealth(health) {
   final = { height: health.finalizedHeight, millis: health.finalizedTimeMillis };
-  const { level, verdict, why } = judged(health, state?.view);
+  const { level, verdict, why } = summarizeHealth(health, state?.view);
   mark(byId('health'), 'level', level);
-  say(byId('verdict'), verdict);
-  say(byId('why'), why);
+  setText(byId('verdict'), verdict);
+  setText(byId('why'), why);
   document.title = `${level === 'bad' ? '⚠ ' : ''}${state?.self ? label(state.self) : 'follower'} · Quorate`;
 }
 
 function showFigures(health) {
   const minute = history.figures(60);
-  say(byId('latency'), minute.median === undefined ? '–' : millis(minute.median));
-  say(byId('latency-note'), minute.worst === undefined ? 'none measured' : `worst ${millis(minute.worst)} in a minute`);
+  setText(byId('latency'), minute.median === undefined ? '–' : millis(minute.median));
+  setText(byId('latency-note'), minute.worst === undefined ? 'no samples' : `max ${millis(minute.worst)} in the last minute`);
   const lately = history.figures(10);
-  say(byId('rate'), short(lately.blockRate));
-  say(byId('rate-note'), `${short(minute.blockRate)} over a minute`);
-  say(byId('transactions'), short(lately.transactionRate));
-  say(byId('transactions-note'), state === undefined ? '' : `${whole(state.pendingTransactions)} pending, ${bytes(state.pendingBytes)}`);
-  say(byId('power'), percent(health.connectedPower, health.totalPower));
-  say(byId('power-note'), `quorum ${percent(health.quorumPower, health.totalPower)}, ${count(health.peers, 'peer', 'peers')}`);
+  setText(byId('rate'), short(lately.blockRate));
+  setText(byId('rate-note'), `${short(minute.blockRate)} over a minute`);
+  setText(byId('transactions'), short(lately.transactionRate));
+  setText(byId('transactions-note'), state === undefined ? '' : `${whole(state.pendingTransactions)} pending, ${bytes(state.pendingBytes)}`);
+  setText(byId('power'), percent(health.connectedPower, health.totalPower));
+  setText(byId('power-note'), `quorum ${percent(health.quorumPower, health.totalPower)}, ${count(health.peers, 'peer', 'peers')}`);
   drawPlots(minute);
 }
 
@@ -275,7 +275,7 @@ function drawPlots(minute) {
   ratePlot.draw(seconds, minute);
 }
 
-// A phone that is turned has another width.
+// Redraw when the width changes.
 let width = 0;
 new ResizeObserver(([{ contentRect }]) => {
   if (Math.round(contentRect.width) === width) return;
@@ -286,10 +286,10 @@ new ResizeObserver(([{ contentRect }]) => {
 
 setInterval(() => {
   if (final.height > 0 && final.millis > 0) {
-    say(byId('age'), `last block ${ago(Math.max(0, history.now() - final.millis))}`);
+    setText(byId('age'), `last block ${ago(Math.max(0, history.now() - final.millis))}`);
   }
 }, 500);
 
-// A page that nobody sees asks for nothing.
+// A hidden tab does not poll.
 document.addEventListener('visibilitychange', () => (document.hidden ? connection.pause() : connection.resume()));
 if (!document.hidden) connection.resume();

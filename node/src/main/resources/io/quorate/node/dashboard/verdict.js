@@ -4,28 +4,28 @@ import { label, whole } from './format.js';
 
 const SLOW_MILLIS = 5_000;
 
-const sentence = (reason = 'it catches up') => `${reason[0].toUpperCase()}${reason.slice(1)}.`;
+const sentence = (reason = 'it is catching up') => `${reason[0].toUpperCase()}${reason.slice(1)}.`;
 
 /** The level, the headline and its reason, for an answer of consensus.health and the current view. */
-export function judged(health, view) {
+export function summarizeHealth(health, view) {
   const wrongKey = (health.wrongKey ?? []).map(label);
   const absent = health.notConnected.map(label).filter((name) => !wrongKey.includes(name)).join(', ');
   const missing = (absent === '' ? '' : ` Not connected: ${absent}.`) + (wrongKey.length === 0 ? '' : ` With a wrong key: ${wrongKey.join(', ')}.`);
   if (health.signing === 'SILENCED') {
-    return { level: 'bad', verdict: 'This validator does not vote', why: 'Another node runs with its key: quorate diagnose says what to do.' };
+    return { level: 'bad', verdict: 'This validator is not voting', why: 'Another node is using its key. Run quorate diagnose.' };
   }
   if (health.signing === 'WRONG_KEY') {
-    return { level: 'bad', verdict: 'This validator does not vote', why: 'It lacks its key: quorate diagnose says what to do.' };
+    return { level: 'bad', verdict: 'This validator is not voting', why: 'Its validator key is missing. Run quorate diagnose.' };
   }
   if (health.signing === 'STOPPED') {
-    return { level: 'warn', verdict: 'This node is stopped', why: 'Its data are only read. Ask a running node about the chain.' };
+    return { level: 'warn', verdict: 'This node is stopped', why: 'Its data is served read-only. Ask a running node about the chain.' };
   }
   const disk = (health.disk ?? []).map(({ problem }) => sentence(problem)).join(' ');
   if (health.progress === 'DISK_STALLED') {
-    return { level: 'bad', verdict: 'This node waits for its disk', why: disk };
+    return { level: 'bad', verdict: 'Disk stalled', why: disk };
   }
   if (disk !== '' && !health.healthy && (health.progress === 'FINALIZING' || health.progress === 'CATCHING_UP')) {
-    return { level: 'bad', verdict: 'This node cannot read all its data', why: `${disk} quorate diagnose says what to do.` };
+    return { level: 'bad', verdict: 'Database damaged', why: `${disk} Run quorate diagnose.` };
   }
   // A node that is behind knows only an old validator set, and nothing of today's blocks.
   if (health.progress === 'LEFT_BEHIND' || health.progress === 'BEHIND') {
@@ -38,30 +38,30 @@ export function judged(health, view) {
   if (!health.quorumConnected && (!health.healthy || health.sinceFinalizedMillis > SLOW_MILLIS)) {
     return {
       level: 'bad',
-      verdict: 'No block can become final here: too little voting power is connected',
-      why: `${whole(health.connectedPower)} of ${whole(health.totalPower)} are, and a quorum is ${whole(health.quorumPower)}.${missing}`,
+      verdict: 'No quorum: too little voting power is connected',
+      why: `Connected power is ${whole(health.connectedPower)} of ${whole(health.totalPower)}; a quorum is ${whole(health.quorumPower)}.${missing}`,
     };
   }
   if (health.progress === 'STARTING') {
-    return { level: 'warn', verdict: 'This node has just started', why: 'It does not see yet whether blocks become final.' };
+    return { level: 'warn', verdict: 'This node has just started', why: 'Waiting for the first finalized block.' };
   }
   if (!health.healthy) {
-    return { level: 'bad', verdict: 'No block becomes final', why: sentence(health.reason) };
+    return { level: 'bad', verdict: 'Finality has stalled', why: sentence(health.reason) };
   }
   if (health.sinceFinalizedMillis > SLOW_MILLIS) {
-    return { level: 'warn', verdict: 'Finality is late', why: `View ${whole(view)} waits for ${health.waitingFor}.${missing}` };
+    return { level: 'warn', verdict: 'Finality is delayed', why: `View ${whole(view)} waits for ${health.waitingFor}.${missing}` };
   }
   const silent = health.notVoting.map(label).join(', ');
   const clocks = health.wrongClocks.map(label).join(', ');
   const flooding = health.flooding.map(label).join(', ');
-  const troubles = [
+  const warnings = [
     missing.trim(),
     disk,
     silent === '' ? '' : `Connected, but not voting: ${silent}.`,
     flooding === '' ? '' : `Flooding this node: ${flooding}.`,
-    clocks === '' ? '' : `Wrong clock: ${clocks}.`,
-  ].filter((trouble) => trouble !== '');
-  return troubles.length === 0
-    ? { level: 'good', verdict: 'Blocks become final', why: 'All validators are connected and vote.' }
-    : { level: 'fair', verdict: 'Blocks become final', why: troubles.join(' ') };
+    clocks === '' ? '' : `Clock skew: ${clocks}.`,
+  ].filter((warning) => warning !== '');
+  return warnings.length === 0
+    ? { level: 'good', verdict: 'Finalizing blocks', why: 'All validators are connected and voting.' }
+    : { level: 'fair', verdict: 'Finalizing blocks', why: warnings.join(' ') };
 }

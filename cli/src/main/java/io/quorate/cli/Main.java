@@ -46,7 +46,7 @@ public final class Main {
         } else {
             warmUp(args);
             if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
-                CorrettoProvider.forgo();
+                CorrettoProvider.disable();
             }
         }
         adoptHome();

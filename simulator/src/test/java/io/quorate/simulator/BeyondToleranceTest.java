@@ -62,7 +62,7 @@ class BeyondToleranceTest {
                     .filter(report -> !report.forks().isEmpty())
                     .isPresent()) {
                 forks++;
-                assertThat(runResult.forensics().orElseThrow().namesAThird())
+                assertThat(runResult.forensics().orElseThrow().implicatesOneThird())
                         .as("seed %s", seed)
                         .isTrue();
                 assertThat(runResult.forensics().orElseThrow().findings())

@@ -53,7 +53,8 @@ class SchemesTest {
         assertThat(Stream.concat(likely, TooManyLiars.forks())
                         .flatMap(scenario -> fork(scenario.withScheme(scheme)).stream())
                         .findFirst())
-                .hasValueSatisfying(report -> assertThat(report.namesAThird()).isTrue());
+                .hasValueSatisfying(
+                        report -> assertThat(report.implicatesOneThird()).isTrue());
     }
 
     private static Optional<Forensics.Report> fork(Scenario scenario) {

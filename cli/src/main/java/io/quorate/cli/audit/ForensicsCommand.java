@@ -212,7 +212,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                     report.forks().isEmpty()
                             ? "Nobody signed contradicting votes in what was kept."
                             : "What was kept names nobody: ask more nodes.");
-        } else if (report.namesAThird()) {
+        } else if (report.implicatesOneThird()) {
             // Any two quorums share at least a third of the power.
             lines.add("Together they hold a third of the power or more: enough to part the chains.");
         }
@@ -270,6 +270,6 @@ public final class ForensicsCommand implements Callable<Integer> {
         // One piece of evidence can prove several validators guilty.
         ArrayNode evidence = node.putArray("evidence");
         proofs.forEach(proof -> evidence.add(HexFormat.of().formatHex(StoredForms.encode(proof))));
-        return node.put("namesAThird", report.namesAThird());
+        return node.put("namesAThird", report.implicatesOneThird());
     }
 }

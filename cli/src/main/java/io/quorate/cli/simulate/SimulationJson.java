@@ -101,7 +101,7 @@ final class SimulationJson {
                 .forensics()
                 .ifPresent(report -> node.putObject("forensics")
                         .put("forked", !report.forks().isEmpty())
-                        .put("namesAThird", report.namesAThird()));
+                        .put("namesAThird", report.implicatesOneThird()));
         node.put("fingerprint", String.format(Locale.ROOT, "%016x", runResult.fingerprint()));
         return node;
     }

@@ -17,6 +17,6 @@ public final class Blake3 {
         }
         byte[] hash = new byte[Hash.SIZE];
         digest.doFinal(hash, 0);
-        return Hash.owning(hash);
+        return Hash.wrap(hash);
     }
 }

@@ -30,7 +30,7 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /** Wraps 32 bytes without copying them: the caller must not keep the array. */
-    static Hash owning(byte[] bytes) {
+    static Hash wrap(byte[] bytes) {
         return new Hash(bytes);
     }
 

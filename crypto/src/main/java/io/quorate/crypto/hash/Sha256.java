@@ -28,18 +28,18 @@ public final class Sha256 {
         for (byte[] part : parts) {
             digest.update(part);
         }
-        return Hash.owning(digest.digest());
+        return Hash.wrap(digest.digest());
     }
 
-    /** Hashes the input, and writes the 32 bytes to a place in an array. */
-    public static void hashInto(byte[] input, byte[] out, int at) {
+    /** Hashes the input, and writes the 32 bytes into an array at an offset. */
+    public static void hashInto(byte[] input, byte[] out, int offset) {
         MessageDigest digest = DIGEST.get();
         digest.reset();
         digest.update(input);
         try {
-            digest.digest(out, at, Hash.SIZE);
+            digest.digest(out, offset, Hash.SIZE);
         } catch (DigestException e) {
-            throw new IllegalStateException("32 bytes hold a hash", e);
+            throw new IllegalStateException("cannot write the digest", e);
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class Keystore {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
-    private static final String ENDING = ".json";
+    private static final String EXTENSION = ".json";
 
     private final Path directory;
     private final ScryptCost cost;
@@ -116,14 +116,15 @@ public final class Keystore {
      * Gives a key the name of another one, and keeps that other one under a third name, whose key is deleted. If the
      * process ends in the middle, both keys are still there, and the call can be repeated.
      */
-    public void replace(String name, String by, String keptAs) {
+    public void replace(String name, String replacement, String backupName) {
         Path old = path(name);
-        Path fresh = path(by);
-        Path temporary = directory.resolve(".tmp-" + keptAs);
+        Path fresh = path(replacement);
+        Path temporary = directory.resolve(".tmp-" + backupName);
         try {
             Files.deleteIfExists(temporary);
             PrivateFile.write(temporary, bytes(old));
-            Files.move(temporary, path(keptAs), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    temporary, path(backupName), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             Files.move(fresh, old, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             PrivateFile.syncDirectory(directory);
         } catch (IOException e) {
@@ -152,8 +153,8 @@ public final class Keystore {
         }
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(ENDING))
-                    .map(name -> name.substring(0, name.length() - ENDING.length()))
+                    .filter(name -> name.endsWith(EXTENSION))
+                    .map(name -> name.substring(0, name.length() - EXTENSION.length()))
                     .filter(name -> NAME.matcher(name).matches())
                     .sorted()
                     .toList();
@@ -166,7 +167,7 @@ public final class Keystore {
         if (!NAME.matcher(name).matches()) {
             throw new KeystoreException("a key's name has 1 to 64 of the characters A-Z a-z 0-9 . _ -");
         }
-        return directory.resolve(name + ENDING);
+        return directory.resolve(name + EXTENSION);
     }
 
     private static Optional<KeyFile> read(Path path) {

@@ -66,12 +66,12 @@ public final class Passphrase implements AutoCloseable {
                 .newEncoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
                 .onUnmappableCharacter(CodingErrorAction.REPLACE);
-        byte[] room = new byte[(int) Math.ceil(characters.length * (double) encoder.maxBytesPerChar())];
-        ByteBuffer encoded = ByteBuffer.wrap(room);
+        byte[] buffer = new byte[(int) Math.ceil(characters.length * (double) encoder.maxBytesPerChar())];
+        ByteBuffer encoded = ByteBuffer.wrap(buffer);
         encoder.encode(CharBuffer.wrap(characters), encoded, true);
         encoder.flush(encoded);
-        byte[] bytes = Arrays.copyOf(room, encoded.position());
-        Arrays.fill(room, (byte) 0);
+        byte[] bytes = Arrays.copyOf(buffer, encoded.position());
+        Arrays.fill(buffer, (byte) 0);
         return bytes;
     }
 

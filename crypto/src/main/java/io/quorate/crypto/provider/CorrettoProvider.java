@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public final class CorrettoProvider {
     private static final String CLASS = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
-    private static volatile boolean forgone;
+    private static volatile boolean disabled;
 
     /** Loads the library on first use. */
     private static final class Library {
@@ -20,12 +20,12 @@ public final class CorrettoProvider {
 
     /** The provider, if its native library loads on this machine. */
     public static Optional<Provider> get() {
-        return forgone ? Optional.empty() : Library.LOADED;
+        return disabled ? Optional.empty() : Library.LOADED;
     }
 
     /** Lets a short process do without the provider. Call it before the first hash or signature. No result changes. */
-    public static void forgo() {
-        forgone = true;
+    public static void disable() {
+        disabled = true;
     }
 
     private static Optional<Provider> load() {

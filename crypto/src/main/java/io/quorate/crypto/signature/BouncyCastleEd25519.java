@@ -43,7 +43,7 @@ final class BouncyCastleEd25519 extends KeyedScheme<Ed25519.PublicPoint> {
     }
 
     @Override
-    boolean solves(Ed25519.PublicPoint key, byte[] message, byte[] signature) {
+    boolean verifies(Ed25519.PublicPoint key, byte[] message, byte[] signature) {
         // BouncyCastle checks a multiple of the equation, so it also accepts an R that is off by a point of small
         // order. Only an R of full order solves the equation itself.
         return Ed25519.verify(signature, 0, key, message, 0, message.length)

@@ -30,17 +30,17 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
     private static final int COEFFICIENT_BITS = 14;
     private static final int MODULUS = 12_289;
 
-    private final boolean repeatable;
+    private final boolean deterministic;
 
     /**
      * Creates the scheme.
      *
-     * @param repeatable whether signatures depend on seed and message only. Real keys need fresh randomness for each: a
+     * @param deterministic whether signatures depend on seed and message only. Real keys need fresh randomness for each: a
      *     library that computed one signature in two ways would reveal the key
      */
-    BouncyCastleFalcon(boolean repeatable) {
+    BouncyCastleFalcon(boolean deterministic) {
         super(FORMAT);
-        this.repeatable = repeatable;
+        this.deterministic = deterministic;
     }
 
     @Override
@@ -52,13 +52,13 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
     @Override
     boolean isCanonicalKey(byte[] key) {
         int bits = 0;
-        int held = 0;
+        int bitCount = 0;
         for (int i = 1; i < key.length; i++) {
             bits = bits << Byte.SIZE | Byte.toUnsignedInt(key[i]);
-            held += Byte.SIZE;
-            if (held >= COEFFICIENT_BITS) {
-                held -= COEFFICIENT_BITS;
-                if ((bits >>> held & (1 << COEFFICIENT_BITS) - 1) >= MODULUS) {
+            bitCount += Byte.SIZE;
+            if (bitCount >= COEFFICIENT_BITS) {
+                bitCount -= COEFFICIENT_BITS;
+                if ((bits >>> bitCount & (1 << COEFFICIENT_BITS) - 1) >= MODULUS) {
                     return false;
                 }
             }
@@ -77,7 +77,7 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
     }
 
     @Override
-    boolean solves(FalconPublicKeyParameters key, byte[] message, byte[] signature) {
+    boolean verifies(FalconPublicKeyParameters key, byte[] message, byte[] signature) {
         // BouncyCastle knows the format without padding only. That one never ends with a zero.
         int length = signature.length;
         while (signature[length - 1] == 0) {
@@ -103,7 +103,8 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
         PublicKey key = PublicKey.of(encoded);
         return Signer.of(key, message -> {
             FalconSigner signer = new FalconSigner();
-            signer.init(true, repeatable ? new ParametersWithRandom(secret, new HashedRandom(seed, message)) : secret);
+            signer.init(
+                    true, deterministic ? new ParametersWithRandom(secret, new HashedRandom(seed, message)) : secret);
             byte[] signature = signer.generateSignature(message);
             // The specification repeats the few signatures that are too long for the padded format.
             while (signature.length > FORMAT.signature()) {
@@ -139,7 +140,7 @@ final class BouncyCastleFalcon extends KeyedScheme<FalconPublicKeyParameters> {
         @Override
         public void nextBytes(byte[] bytes) {
             if (bytes.length != seed.length) {
-                throw new IllegalStateException("the library makes keys in another way than before");
+                throw new IllegalStateException("the library's key generation has changed: unexpected seed length");
             }
             System.arraycopy(seed, 0, bytes, 0, seed.length);
         }

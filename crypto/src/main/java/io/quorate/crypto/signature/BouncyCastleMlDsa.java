@@ -42,7 +42,7 @@ final class BouncyCastleMlDsa extends KeyedScheme<MLDSAPublicKeyParameters> {
     }
 
     @Override
-    boolean solves(MLDSAPublicKeyParameters key, byte[] message, byte[] signature) {
+    boolean verifies(MLDSAPublicKeyParameters key, byte[] message, byte[] signature) {
         MLDSASigner verifier = new MLDSASigner();
         verifier.init(false, key);
         verifier.update(message, 0, message.length);

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class CorrettoScheme extends KeyedScheme<CorrettoScheme.Key> {
     /** The provider has a limit on the length of messages. BouncyCastle handles longer ones. */
-    private static final int LONGEST_NATIVE_MESSAGE = 1 << 18;
+    private static final int MAX_NATIVE_MESSAGE_BYTES = 1 << 18;
 
     /**
      * The name of an algorithm and the DER of its keys, in hexadecimal digits.
@@ -120,8 +120,8 @@ final class CorrettoScheme extends KeyedScheme<CorrettoScheme.Key> {
     }
 
     @Override
-    boolean solves(Key key, byte[] message, byte[] signature) {
-        if (message.length > LONGEST_NATIVE_MESSAGE) {
+    boolean verifies(Key key, byte[] message, byte[] signature) {
+        if (message.length > MAX_NATIVE_MESSAGE_BYTES) {
             return reference.verify(key.bytes(), message, Signature.of(signature));
         }
         java.security.Signature verifier = verifiers.get();
@@ -198,7 +198,7 @@ final class CorrettoScheme extends KeyedScheme<CorrettoScheme.Key> {
 
         @Override
         public Signature sign(byte[] message) {
-            if (message.length > LONGEST_NATIVE_MESSAGE) {
+            if (message.length > MAX_NATIVE_MESSAGE_BYTES) {
                 return reference.sign(message);
             }
             java.security.Signature signature = signatures.get();

@@ -40,7 +40,7 @@ abstract class KeyedScheme<K> implements LibraryScheme {
     abstract K parse(PublicKey canonicalKey);
 
     /** Whether a canonical signature is valid. Never throws. */
-    abstract boolean solves(K key, byte[] message, byte[] signature);
+    abstract boolean verifies(K key, byte[] message, byte[] signature);
 
     /** Creates the signer for a seed of the right length, which it may keep. */
     abstract Signer signerOf(byte[] seed);
@@ -81,7 +81,9 @@ abstract class KeyedScheme<K> implements LibraryScheme {
         }
         byte[] bytes = signature.toBytes();
         return isCanonicalSignature(bytes)
-                && parsed(key).filter(parsed -> solves(parsed, message, bytes)).isPresent();
+                && parsed(key)
+                        .filter(parsed -> verifies(parsed, message, bytes))
+                        .isPresent();
     }
 
     @Override

@@ -54,14 +54,14 @@ public final class SignatureSchemes {
      * A scheme with signatures that depend on seed and message only, so that simulated runs can be
      * repeated. Not for real keys.
      */
-    public static Optional<SignatureScheme> repeatable(String name) {
+    public static Optional<SignatureScheme> deterministic(String name) {
         String id = fullId(name);
-        return isKnown(id) ? Optional.of(repeatableScheme(id)) : Optional.empty();
+        return isKnown(id) ? Optional.of(deterministicScheme(id)) : Optional.empty();
     }
 
-    private static LibraryScheme repeatableScheme(String id) {
+    private static LibraryScheme deterministicScheme(String id) {
         if (id.contains(",")) {
-            return several(id, SignatureSchemes::repeatableScheme);
+            return several(id, SignatureSchemes::deterministicScheme);
         }
         int plus = id.indexOf('+');
         return switch (id) {
@@ -71,7 +71,8 @@ public final class SignatureSchemes {
                 plus < 0
                         ? load(id)
                         : new HybridScheme(
-                                repeatableScheme(id.substring(0, plus)), repeatableScheme(id.substring(plus + 1)));
+                                deterministicScheme(id.substring(0, plus)),
+                                deterministicScheme(id.substring(plus + 1)));
         };
     }
 

@@ -155,7 +155,7 @@ class EverySchemeTest {
     @ParameterizedTest
     @MethodSource("io.quorate.crypto.signature.Schemes#all")
     void repeatableSignaturesAreValidSignatures(SignatureScheme scheme) {
-        SignatureScheme repeatable = SignatureSchemes.repeatable(scheme.id()).orElseThrow();
+        SignatureScheme repeatable = SignatureSchemes.deterministic(scheme.id()).orElseThrow();
         byte[] seed = new byte[scheme.seedLength()];
         Signature signature = repeatable.signer(seed).sign(MESSAGE);
         assertThat(repeatable.signer(seed).sign(MESSAGE)).isEqualTo(signature);

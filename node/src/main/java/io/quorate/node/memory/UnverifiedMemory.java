@@ -74,7 +74,7 @@ public final class UnverifiedMemory {
      */
     public long total() {
         return SHARED_BYTES
-                + CatchUp.WAITING_BYTES
+                + CatchUp.MAX_WAITING_BYTES
                 + Arrays.stream(Holder.values()).mapToLong(this::reserve).sum();
     }
 

@@ -72,7 +72,7 @@ record PeerEvents(
     @Override
     public void received(PeerId peer, Message message, int bytes) {
         signatureLoad.received(peer, message);
-        if (!rateLimiter.take(peer, message) || isShed(peer, message)) {
+        if (!rateLimiter.admit(peer, message) || isShed(peer, message)) {
             return;
         }
         if (message instanceof Message.SnapshotMessage request) {

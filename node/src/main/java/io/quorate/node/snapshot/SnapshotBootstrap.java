@@ -94,7 +94,7 @@ public final class SnapshotBootstrap {
 
         @Override
         public void received(PeerId peer, Message message, int bytes) {
-            if (message instanceof SnapshotMessage snapshot && limiter.take(peer, message)) {
+            if (message instanceof SnapshotMessage snapshot && limiter.admit(peer, message)) {
                 service.received(peer, snapshot);
             }
         }

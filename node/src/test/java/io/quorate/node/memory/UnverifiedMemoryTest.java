@@ -26,7 +26,7 @@ class UnverifiedMemoryTest {
         for (Holder holder : Holder.values()) {
             fill(holder);
         }
-        assertThat(memory.used() + CatchUp.WAITING_BYTES)
+        assertThat(memory.used() + CatchUp.MAX_WAITING_BYTES)
                 .isEqualTo(memory.total())
                 .isEqualTo(224 * MIB);
     }

@@ -11,7 +11,7 @@ public final class CheckpointWriter {
     private enum Step {
         SYNC,
         WRITE,
-        CUT,
+        TRUNCATE,
         DONE
     }
 
@@ -46,10 +46,10 @@ public final class CheckpointWriter {
             }
             case WRITE -> {
                 disk.write(changes);
-                next = Step.CUT;
+                next = Step.TRUNCATE;
             }
-            case CUT -> {
-                disk.cutLog(last);
+            case TRUNCATE -> {
+                disk.truncateLog(last);
                 next = Step.DONE;
             }
             case DONE -> {}

@@ -22,7 +22,7 @@ public interface StateDisk {
     void write(Iterator<Change> changes);
 
     /** Drops the records up to and including a height. A power loss may bring them back. */
-    void cutLog(Height last);
+    void truncateLog(Height last);
 
     /** Passes the records up to and including a height to {@code reader}, the oldest first. */
     void readLog(Height last, Consumer<byte[]> reader);

@@ -60,13 +60,13 @@ public final class StateLog {
                 changes.accept(key, length == DELETED ? Optional.empty() : Optional.of(next(in, length)));
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("the changes of a block end early", e);
+            throw new IllegalArgumentException("truncated state log record", e);
         }
     }
 
     private static byte[] next(ByteBuffer in, int length) {
         if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("the changes of a block hold a length of " + length);
+            throw new IllegalArgumentException("invalid length in a state log record: " + length);
         }
         byte[] bytes = new byte[length];
         in.get(bytes);

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes the newest state from the last checkpoint and the log, at a start. The log may begin before the checkpoint:
+ * Rebuilds the latest state from the last checkpoint and the log, at startup. The log may begin before the checkpoint:
  * applying a change twice does no harm. Not thread-safe.
  */
 public final class StateRecovery {
-    /** The index is made in parts of about this size, so that the heap need not hold all of it. */
-    private static final int PART_BYTES = 1 << 19;
+    /** The index is rebuilt in batches of about this size, so that the heap need not hold all of it. */
+    private static final int BATCH_BYTES = 1 << 19;
 
     /** Takes changes in memory. Reads see them first, and then the last checkpoint. */
     public interface Memory extends ReadableState {
@@ -44,7 +44,7 @@ public final class StateRecovery {
     public static long recover(StateDisk disk, Height head, StateIndex index, Memory memory) {
         StateRecovery recovery = new StateRecovery(memory);
         disk.readLog(head, recovery::apply);
-        recovery.complete(index);
+        recovery.rebuildIndex(index);
         return recovery.logBytes;
     }
 
@@ -53,17 +53,17 @@ public final class StateRecovery {
         logBytes += record.length;
     }
 
-    private void complete(StateIndex index) {
+    private void rebuildIndex(StateIndex index) {
         Iterator<StateKey> keys = memory.changed();
         while (keys.hasNext()) {
-            Map<StateKey, Optional<byte[]>> part = new LinkedHashMap<>();
-            for (long bytes = 0; bytes < PART_BYTES && keys.hasNext(); ) {
+            Map<StateKey, Optional<byte[]>> batch = new LinkedHashMap<>();
+            for (long bytes = 0; bytes < BATCH_BYTES && keys.hasNext(); ) {
                 StateKey key = keys.next();
                 Optional<byte[]> value = memory.get(key);
-                part.put(key, value);
+                batch.put(key, value);
                 bytes += key.length() + value.map(present -> present.length).orElse(0);
             }
-            index.complete(memory, new StateChanges(part)).forEach(memory::put);
+            index.complete(memory, new StateChanges(batch)).forEach(memory::put);
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * How the state reaches the disk late, and comes back after a crash. The node's store and the simulator's run this code,
+ * State checkpoints, their write-ahead log, and crash recovery. The node's store and the simulator's run this code,
  * each on a {@link io.quorate.protocol.checkpoint.StateDisk} of its own. May depend on {@code port} and {@code types}.
  */
 @org.jspecify.annotations.NullMarked

@@ -5,10 +5,10 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 
-/** Tracks the view in which each validator was last heard, so that the views of a dead leader are skipped at once. */
+/** Tracks the view in which each validator was last active, so that the views of a dead leader are skipped at once. */
 final class ActivityTracker {
-    /** Views between two signs of life that are verified. Two fit into the time of silence, in case one is lost. */
-    private static final int SIGN_AFTER = ConsensusConfig.SKIP_AFTER / 2;
+    /** Views between two votes that are verified as heartbeats. Two fit into the skip threshold, in case one is lost. */
+    private static final int HEARTBEAT_INTERVAL_VIEWS = ConsensusConfig.SKIP_AFTER_VIEWS / 2;
 
     private final ValidatorSet set;
     private final long[] lastView;
@@ -16,7 +16,7 @@ final class ActivityTracker {
      * For each validator, the latest view with a verified vote. Verified votes are forwarded to peers that may need
      * them.
      */
-    private final long[] lastChecked;
+    private final long[] lastVerified;
 
     /** The first view in which this replica was listening all the time. */
     private View since = View.ZERO.next();
@@ -24,52 +24,52 @@ final class ActivityTracker {
     ActivityTracker(ValidatorSet set) {
         this.set = set;
         this.lastView = new long[set.size()];
-        this.lastChecked = new long[set.size()];
+        this.lastVerified = new long[set.size()];
     }
 
-    void hear(ValidatorIndex validator, View current) {
+    void recordActivity(ValidatorIndex validator, View current) {
         if (set.contains(validator)) {
             lastView[validator.number()] = Math.max(lastView[validator.number()], current.number());
         }
     }
 
     /** Called when a vote of view {@code of} was verified. */
-    void hearChecked(ValidatorIndex validator, View of, View current) {
-        hear(validator, current);
-        lastChecked[validator.number()] = Math.max(lastChecked[validator.number()], of.number());
+    void recordVerifiedVote(ValidatorIndex validator, View of, View current) {
+        recordActivity(validator, current);
+        lastVerified[validator.number()] = Math.max(lastVerified[validator.number()], of.number());
     }
 
     /**
      * Whether to verify a vote only as a sign that its author is alive. This is so if the last verified vote is so old
      * that others may soon consider the author silent. Repeated old votes never qualify.
      */
-    boolean isNews(ValidatorIndex validator, View of) {
-        return set.contains(validator) && of.number() - lastChecked[validator.number()] >= SIGN_AFTER;
+    boolean isHeartbeatDue(ValidatorIndex validator, View of) {
+        return set.contains(validator) && of.number() - lastVerified[validator.number()] >= HEARTBEAT_INTERVAL_VIEWS;
     }
 
-    void hear(Signers signers, View current) {
+    void recordActivity(Signers signers, View current) {
         for (int i = signers.nextAfter(-1); i >= 0; i = signers.nextAfter(i)) {
-            hear(new ValidatorIndex(i), current);
+            recordActivity(new ValidatorIndex(i), current);
         }
     }
 
     /** Called when this replica joins at a view: silence in earlier views does not count. */
-    void listenFrom(View view) {
+    void trackFrom(View view) {
         since = view;
     }
 
-    /** Whether a leader was silent during the last views while a quorum was heard. See consensus.md, Nullify. */
+    /** Whether a leader was silent during the last views while a quorum was active. See consensus.md, Nullify. */
     boolean isSilent(ValidatorIndex leader, View current) {
-        long from = current.number() - ConsensusConfig.SKIP_AFTER;
+        long from = current.number() - ConsensusConfig.SKIP_AFTER_VIEWS;
         if (from < since.number() || lastView[leader.number()] >= from) {
             return false;
         }
-        Signers heard = Signers.none(set.size());
+        Signers active = Signers.none(set.size());
         for (int i = 0; i < lastView.length; i++) {
             if (lastView[i] >= from) {
-                heard = heard.with(new ValidatorIndex(i));
+                active = active.with(new ValidatorIndex(i));
             }
         }
-        return set.isQuorum(heard);
+        return set.isQuorum(active);
     }
 }

@@ -18,65 +18,65 @@ import java.util.Optional;
  * gets a quarter of the budget of the one before. Other validators do not check this budget.
  */
 final class BlockBudget {
-    private static final int WHOLE = 1 << 10;
-    private static final int LEAST = WHOLE / 16;
-    private static final int FIRST = WHOLE / 8;
+    private static final int FULL_SHARE = 1 << 10;
+    private static final int MIN_SHARE = FULL_SHARE / 16;
+    private static final int INITIAL_SHARE = FULL_SHARE / 8;
 
-    /** So many views are open before a leader's own if the last leader is down. */
+    /** Number of open views before a leader's own if the previous leader is down. */
     private static final int USUAL_OPEN_VIEWS = 2;
 
     private static final int MAX_QUARTERINGS = 3;
 
     private final ConsensusConfig config;
-    private final Duration slow;
-    private final Duration quick;
-    private int share = FIRST;
+    private final Duration slowThreshold;
+    private final Duration fastThreshold;
+    private int share = INITIAL_SHARE;
     private int divisor = 1;
     private Optional<Proposed> awaited = Optional.empty();
 
     /** Why a block has no more transactions. */
-    enum End {
+    enum StopReason {
         NONE_PENDING,
         BUDGET,
         APPLICATION
     }
 
-    /** @param cut whether it had only a part of the budget, so that its success says nothing about the whole */
-    private record Proposed(Round round, BlockTime at, End end, boolean cut) {}
+    /** @param reduced whether it had only a part of the budget, so that its success says nothing about the whole */
+    private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced) {}
 
     BlockBudget(ConsensusConfig config) {
         this.config = config;
-        this.quick = config.delta();
-        this.slow = config.delta().multipliedBy(3).dividedBy(2);
+        this.fastThreshold = config.delta();
+        this.slowThreshold = config.delta().multipliedBy(3).dividedBy(2);
     }
 
     /** Called before a block is chosen, with the number of views between the last final one and its own. */
-    void follows(long openViews) {
+    void setOpenViews(long openViews) {
         long quarterings = Math.max(0, Math.min(MAX_QUARTERINGS, openViews - USUAL_OPEN_VIEWS));
         divisor = 1 << (2 * quarterings);
     }
 
-    private int part(int limit) {
-        return (int) ((long) limit * share / WHOLE / divisor);
+    private int scale(int limit) {
+        return (int) ((long) limit * share / FULL_SHARE / divisor);
     }
 
     /** Maximum number of transactions. */
     int transactions() {
-        return Math.max(1, part(config.limits().transactions()));
+        return Math.max(1, scale(config.limits().transactions()));
     }
 
     /** Maximum number of operations; a single transaction may exceed it. */
     int operations() {
-        return part(config.limits().operations());
+        return scale(config.limits().operations());
     }
 
     /** Maximum size in bytes; a single transaction may exceed it. */
     int bytes() {
-        return part(config.limits().bytes());
+        return scale(config.limits().bytes());
     }
 
     /** Called when this replica proposed a block. */
-    void proposed(Round round, BlockTime now, End end) {
+    void proposed(Round round, BlockTime now, StopReason end) {
         awaited = Optional.of(new Proposed(round, now, end, divisor > 1));
     }
 
@@ -87,16 +87,16 @@ final class BlockBudget {
             return;
         }
         awaited = Optional.empty();
-        if (own.get().end() == End.NONE_PENDING) {
+        if (own.get().end() == StopReason.NONE_PENDING) {
             return; // says nothing about larger blocks, and a smaller one was not possible
         }
-        long took = now.millis() - own.get().at().millis();
-        if (certificate.kind() == VoteKind.NULLIFY || took > slow.toMillis()) {
-            share = Math.max(LEAST, share / 2);
-        } else if (took <= quick.toMillis()
-                && own.get().end() == End.BUDGET
-                && !own.get().cut()) {
-            share = Math.min(WHOLE, share + share / 2);
+        long elapsedMillis = now.millis() - own.get().at().millis();
+        if (certificate.kind() == VoteKind.NULLIFY || elapsedMillis > slowThreshold.toMillis()) {
+            share = Math.max(MIN_SHARE, share / 2);
+        } else if (elapsedMillis <= fastThreshold.toMillis()
+                && own.get().end() == StopReason.BUDGET
+                && !own.get().reduced()) {
+            share = Math.min(FULL_SHARE, share + share / 2);
         }
     }
 }

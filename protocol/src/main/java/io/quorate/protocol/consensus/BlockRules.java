@@ -17,7 +17,7 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
             return Optional.of("protocol version " + header.version() + ", not " + BlockHeader.VERSION);
         }
         if (!header.chain().equals(config.chain())) {
-            return Optional.of("it is of another chain");
+            return Optional.of("it belongs to another chain");
         }
         if (!header.epoch().equals(epoch.epoch())) {
             return Optional.of("epoch " + header.epoch() + ", not " + epoch.epoch());
@@ -58,7 +58,7 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
             return Optional.of("state root " + header.stateRoot() + ", not " + execution.stateRoot());
         }
         if (!header.receiptsRoot().equals(TransactionResult.root(execution.receipts()))) {
-            return Optional.of("its receipts root is not that of its execution");
+            return Optional.of("its receipts root does not match the execution result");
         }
         if (!header.nextValidators().equals(execution.next().hash())) {
             return Optional.of("it names another next validator set");

@@ -30,22 +30,22 @@ import java.util.function.Consumer;
 /**
  * Holds the blocks above the finalized head and their execution results.
  *
- * <p>Limits: at most {@link #LIMIT} blocks without a certificate, {@link #LIMIT_BYTES} of memory in all, and {@link
- * #LOOSE_BYTES} for blocks without a {@link Reason}, since anybody can make these. When a limit is exceeded, the oldest
- * block without a reason is evicted; then the oldest that was only proposed; then the highest, since finality proceeds
- * from below. Evicted blocks are fetched again if they are needed. Headers of certified blocks do not count towards the
- * limit.
+ * <p>Limits: at most {@link #MAX_UNCERTIFIED_BLOCKS} blocks without a certificate, {@link #MAX_BYTES} of memory in all,
+ * and {@link #MAX_UNREFERENCED_BYTES} for blocks without a {@link Reason}, since anybody can make these. When a limit
+ * is exceeded, the oldest block without a reason is evicted; then the oldest that was only proposed; then the highest,
+ * since finality proceeds from below. Evicted blocks are fetched again if they are needed. Headers of certified blocks
+ * do not count towards the limit.
  *
- * <p>Execution results are kept in memory too. When 64 blocks are not final, or certified blocks and results take half of the
- * memory limit, leaders propose empty blocks. Above the whole limit, the results of other branches are dropped, and
- * computed again if they are needed.
+ * <p>Execution results are kept in memory too. When 64 blocks are not final, or certified blocks and results take half
+ * of the memory limit, leaders propose empty blocks. Above the whole limit, the results of other branches are dropped,
+ * and computed again if they are needed.
  *
  * <p>The cost of a call does not grow with the number of blocks that wait above a missing one.
  */
 final class BlockTree {
-    static final int LIMIT = 1_024;
-    static final long LIMIT_BYTES = 128L << 20;
-    static final long LOOSE_BYTES = 32L << 20;
+    static final int MAX_UNCERTIFIED_BLOCKS = 1_024;
+    static final long MAX_BYTES = 128L << 20;
+    static final long MAX_UNREFERENCED_BYTES = 32L << 20;
 
     /** Estimated memory of a header and its node in this tree. */
     static final long HEADER_BYTES = 1_024;
@@ -62,7 +62,7 @@ final class BlockTree {
     private final Set<Node> executed = new LinkedHashSet<>();
 
     private Block head;
-    private long looks;
+    private long lookups;
     /** Estimated memory of all execution results. */
     private long resultBytes;
 
@@ -153,7 +153,7 @@ final class BlockTree {
             bytes -= node.footprint;
         }
 
-        Optional<Node> oldestBut(Node one) {
+        Optional<Node> oldestExcept(Node one) {
             return nodes.values().stream().filter(node -> node != one).findFirst();
         }
     }
@@ -187,7 +187,7 @@ final class BlockTree {
     void keep(BlockId block, View view, Reason reason) {
         claims.merge(block, new Claim(view, reason), Claim::and);
         claimed.computeIfAbsent(view, v -> new ArrayList<>()).add(block);
-        look(block).ifPresent(node -> raise(node, reason));
+        lookup(block).ifPresent(node -> raise(node, reason));
     }
 
     /** Called when all views up to this one are decided: their votes and certificates are no reason to keep a block. */
@@ -231,19 +231,18 @@ final class BlockTree {
             return false;
         }
         Node node = new Node(checked);
-        if (certifiedBytes() + node.footprint - HEADER_BYTES > LIMIT_BYTES
-                && levels.ceilingKey(node.height()) == null) {
+        if (certifiedBytes() + node.footprint - HEADER_BYTES > MAX_BYTES && levels.ceilingKey(node.height()) == null) {
             // It would be journaled, and evicted at once, each time that somebody sends it.
             return false;
         }
-        makeRoom(put(node, false), LIMIT, LOOSE_BYTES);
+        makeRoom(put(node, false), MAX_UNCERTIFIED_BLOCKS, MAX_UNREFERENCED_BYTES);
         return nodes.containsKey(block.id());
     }
 
     /** Adds a block from the journal. Its certificate may be restored later, so only the memory limit applies. */
     void restore(Block block) {
         if (!holds(block.id()) && block.height().isAfter(head.height())) {
-            makeRoom(put(new Node(CheckedBlock.good(block)), true), Integer.MAX_VALUE, LIMIT_BYTES);
+            makeRoom(put(new Node(CheckedBlock.good(block)), true), Integer.MAX_VALUE, MAX_BYTES);
         }
     }
 
@@ -285,11 +284,11 @@ final class BlockTree {
      * Drops the results of other branches if memory is over the limit; those of {@code inUse} and its ancestors stay.
      */
     private void boundResults(BlockId inUse) {
-        if (bytes() + resultBytes > LIMIT_BYTES) {
+        if (bytes() + resultBytes > MAX_BYTES) {
             Set<BlockId> branch = new TreeSet<>();
-            for (Optional<Node> at = look(inUse);
+            for (Optional<Node> at = lookup(inUse);
                     at.isPresent();
-                    at = look(at.get().parent())) {
+                    at = lookup(at.get().parent())) {
                 branch.add(at.get().block().id());
             }
             scan(executed).stream()
@@ -306,13 +305,13 @@ final class BlockTree {
             if (reason == Reason.CERTIFIED) {
                 journal(at.get());
             }
-            at = look(at.get().parent());
+            at = lookup(at.get().parent());
         }
     }
 
     /** Persists a block, since this replica is about to vote for it. */
     void journal(BlockId block) {
-        look(block).ifPresent(this::journal);
+        lookup(block).ifPresent(this::journal);
     }
 
     private void journal(Node node) {
@@ -328,7 +327,7 @@ final class BlockTree {
 
     private List<Node> level(long height) {
         List<Node> level = levels.getOrDefault(height, List.of());
-        looks += level.size();
+        lookups += level.size();
         return level;
     }
 
@@ -338,44 +337,44 @@ final class BlockTree {
                 .toList();
     }
 
-    private Optional<Node> look(BlockId id) {
-        looks++;
+    private Optional<Node> lookup(BlockId id) {
+        lookups++;
         return Optional.ofNullable(nodes.get(id));
     }
 
     /** A copy to walk through, which counts as a lookup of each node. */
     private List<Node> scan(Collection<Node> some) {
-        looks += some.size();
+        lookups += some.size();
         return List.copyOf(some);
     }
 
     /** Number of node lookups so far; tests use it to measure the work of a call. */
-    long looks() {
-        return looks;
+    long lookups() {
+        return lookups;
     }
 
-    private void makeRoom(Node newcomer, int limit, long looseLimit) {
-        KeptBlocks loose = keptFor(Reason.NONE);
-        Optional<Node> oldest = loose.oldestBut(newcomer);
-        while (oldest.isPresent() && (loose.bytes > looseLimit || isCrowded(limit))) {
+    private void makeRoom(Node added, int limit, long unreferencedLimit) {
+        KeptBlocks unreferenced = keptFor(Reason.NONE);
+        Optional<Node> oldest = unreferenced.oldestExcept(added);
+        while (oldest.isPresent() && (unreferenced.bytes > unreferencedLimit || isOverLimit(limit))) {
             drop(oldest.get());
-            oldest = loose.oldestBut(newcomer);
+            oldest = unreferenced.oldestExcept(added);
         }
-        oldest = keptFor(Reason.PROPOSED).oldestBut(newcomer);
-        while (oldest.isPresent() && isCrowded(limit)) {
+        oldest = keptFor(Reason.PROPOSED).oldestExcept(added);
+        while (oldest.isPresent() && isOverLimit(limit)) {
             drop(oldest.get());
-            oldest = keptFor(Reason.PROPOSED).oldestBut(newcomer);
+            oldest = keptFor(Reason.PROPOSED).oldestExcept(added);
         }
-        while (bytes() > LIMIT_BYTES) {
+        while (bytes() > MAX_BYTES) {
             drop(levels.lastEntry().getValue().get(0));
         }
     }
 
-    private boolean isCrowded(int limit) {
+    private boolean isOverLimit(int limit) {
         return keptFor(Reason.NONE).nodes.size()
                                 + keptFor(Reason.PROPOSED).nodes.size()
                         > limit
-                || bytes() > LIMIT_BYTES;
+                || bytes() > MAX_BYTES;
     }
 
     /** Memory of all blocks. Headers of certified blocks do not count: without room for these, finality would stop. */
@@ -415,7 +414,7 @@ final class BlockTree {
 
     /** The blocks between the head and {@code to}, that one included, or the nearest missing ancestor. */
     Path path(BlockId to) {
-        Optional<Node> tip = look(to);
+        Optional<Node> tip = lookup(to);
         if (tip.isPresent()) {
             skipHeldAncestors(tip.get());
             if (tip.get().belowHeight > head.height().number()) {
@@ -425,7 +424,7 @@ final class BlockTree {
         Deque<Block> path = new ArrayDeque<>();
         BlockId at = to;
         while (!at.equals(head.id())) {
-            Optional<Node> node = look(at);
+            Optional<Node> node = lookup(at);
             if (node.isEmpty()) {
                 BlockId missing = at;
                 long height = path.isEmpty() ? 0 : path.getFirst().height().number() - 1;
@@ -448,11 +447,11 @@ final class BlockTree {
 
     /** Moves {@code below} down past ancestors that arrived since the last call. */
     private void skipHeldAncestors(Node node) {
-        Optional<Node> next = look(node.below);
+        Optional<Node> next = lookup(node.below);
         while (next.isPresent()) {
             node.below = next.get().below;
             node.belowHeight = next.get().belowHeight;
-            next = look(node.below);
+            next = lookup(node.below);
         }
     }
 
@@ -529,7 +528,7 @@ final class BlockTree {
             return new Result.Invalid(problem.get());
         }
         if (!checked.isGood()) {
-            return new Result.Invalid("it holds a transaction that is not well signed for this chain");
+            return new Result.Invalid("it contains a transaction whose signature is invalid for this chain");
         }
         Application.Outcome outcome =
                 application.execute(stateAfter(parent.id()), rules.context(block.header()), block.transactions());
@@ -546,7 +545,7 @@ final class BlockTree {
     /** Adds a block that this replica built itself, with its result, so that it is not executed again. */
     void addExecuted(Block block, Execution execution) {
         keep(
-                look(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false)),
+                lookup(block.id()).orElseGet(() -> put(new Node(CheckedBlock.good(block)), false)),
                 Optional.of(new Result.Valid(execution)));
         boundResults(block.id());
     }
@@ -557,15 +556,15 @@ final class BlockTree {
      * are final, since each one costs more, the more of them are not.
      */
     boolean lacksFinalization(BlockId tip) {
-        int most = ConsensusConfig.MAX_UNFINAL + 1;
+        int limit = ConsensusConfig.MAX_UNFINALIZED + 1;
         // Nearly always the head is near, and no block need be looked at.
-        return look(tip)
-                        .filter(node -> node.height() - head.height().number() > most)
+        return lookup(tip)
+                        .filter(node -> node.height() - head.height().number() > limit)
                         .isPresent()
                 && path(tip).blocks().stream()
                                 .filter(block -> !block.transactions().isEmpty())
                                 .count()
-                        > most;
+                        > limit;
     }
 
     /** The ids of all transactions in a block and in its ancestors above the head. */
@@ -583,25 +582,25 @@ final class BlockTree {
      * Whether only empty blocks may follow {@code tip}, since too many blocks or too much memory are not final. Blocks
      * without a certificate do not count: one leader can make any number of them.
      */
-    boolean isLong(Block tip) {
-        return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINAL
-                || certifiedBytes() + resultBytes >= LIMIT_BYTES / 2;
+    boolean isBacklogged(Block tip) {
+        return tip.height().number() - head.height().number() >= ConsensusConfig.MAX_UNFINALIZED
+                || certifiedBytes() + resultBytes >= MAX_BYTES / 2;
     }
 
     /** Makes a child of the head the new head, and drops all blocks that do not descend from it. */
     void advance(Block next) {
         head = next;
         long height = next.height().number();
-        Deque<Node> gone = new ArrayDeque<>(level(height));
+        Deque<Node> obsolete = new ArrayDeque<>(level(height));
         level(height + 1).stream()
                 .filter(above -> !above.parent().equals(next.id()))
-                .forEach(gone::add);
-        while (!gone.isEmpty()) {
-            Node node = gone.remove();
+                .forEach(obsolete::add);
+        while (!obsolete.isEmpty()) {
+            Node node = obsolete.remove();
             if (nodes.containsKey(node.block().id())) {
                 drop(node);
                 if (node.height() > height) {
-                    gone.addAll(children(node));
+                    obsolete.addAll(children(node));
                 }
             }
         }

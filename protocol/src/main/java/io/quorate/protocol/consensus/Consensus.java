@@ -35,12 +35,12 @@ import java.util.function.Supplier;
 /**
  * The consensus state machine. It takes verified messages, blocks and timers, and acts through {@link Effects}.
  *
- * <p>Not thread-safe: it is owned by the replica's thread. Call {@link #at} with the current time before the inputs of
- * a step.
+ * <p>Not thread-safe: it is owned by the replica's thread. Call {@link #beginStep} with the current time before the
+ * inputs of a step.
  */
 public final class Consensus {
-    /** A replica that is behind takes no unasked votes or certificates of further views once it knows this many. */
-    private static final int VIEWS_WHILE_BEHIND = 1_024;
+    /** A replica that is behind accepts no unsolicited votes or certificates of further views once it knows this many. */
+    private static final int MAX_VIEWS_WHILE_BEHIND = 1_024;
 
     private final ConsensusConfig config;
     private final Effects effects;
@@ -74,7 +74,7 @@ public final class Consensus {
     /** Whether this replica must not vote, even if it is a validator. */
     private boolean votingStopped;
 
-    /** The last round in which an earlier process may have cast votes that nobody has told this one of. */
+    /** The last round in which an earlier process may have cast votes that this process does not know about. */
     private Round uncertainUpTo = Round.GENESIS;
 
     /**
@@ -115,7 +115,7 @@ public final class Consensus {
                 .ifPresent(certificate -> {
                     epoch.view(certificate.view()).recordCertificate(certificate);
                     epoch.finalize(certificate.view());
-                    raise(certificate);
+                    advanceView(certificate);
                 });
     }
 
@@ -129,7 +129,7 @@ public final class Consensus {
     // ---- inputs
 
     /** Sets the time of the next step. */
-    public void at(BlockTime time) {
+    public void beginStep(BlockTime time) {
         now = time;
         finalizer.beginStep();
     }
@@ -160,13 +160,13 @@ public final class Consensus {
         started = true;
         finalizer.limitSteps();
         if (epoch.current().number() == 0) {
-            raise(View.ZERO.next(), boundary);
+            advanceView(View.ZERO.next(), boundary);
         } else {
-            activity.listenFrom(epoch.current());
+            activity.trackFrom(epoch.current());
             announce();
         }
         List<ViewState> undecided = List.copyOf(epoch.undecided());
-        undecided.forEach(state -> state.own().values().forEach(effects::repeat));
+        undecided.forEach(state -> state.own().values().forEach(effects::resend));
         // The own votes are counted only now. After a crash, the journal may lack the certificate that the last vote
         // completed; a validator that is a quorum by itself gets no other vote that could complete it.
         List.copyOf(epoch.open())
@@ -186,7 +186,7 @@ public final class Consensus {
             tree.get(own.subject().block()).ifPresent(block -> {
                 Proposal proposal = new Proposal(block, own);
                 state.recordProposal(proposal);
-                effects.repeat(proposal, entry);
+                effects.resend(proposal, entry);
             });
         }
     }
@@ -271,7 +271,7 @@ public final class Consensus {
      * Called for a vote that was not verified, since its subject has a certificate already. Returns true if it
      * contradicts a held vote: then the caller verifies it and passes it to {@link #onVote}.
      */
-    public boolean onUnchecked(Vote vote, boolean fromAuthor, Supplier<Verdict<Vote>> check) {
+    public boolean onUnverifiedVote(Vote vote, boolean fromAuthor, Supplier<Verdict<Vote>> check) {
         // consensus.md, Evidence: a vote that contradicts one held is always verified
         if (equivocations.contradicts(epoch, vote)) {
             return true;
@@ -294,14 +294,14 @@ public final class Consensus {
     }
 
     /** A few held votes that contradict those that a peer reports. */
-    public List<Vote> against(List<VoteHoldings> dissent) {
-        return equivocations.against(epoch, dissent);
+    public List<Vote> conflictingVotes(List<VoteHoldings> dissent) {
+        return equivocations.conflictingVotes(epoch, dissent);
     }
 
     /**
-     * Whether votes and certificates of a round are of no use if they come unasked, as this replica is far from applying
-     * them. Anybody can replay all those of an epoch, and a replica that is behind would keep each one. It gets the
-     * certificates that it needs with their blocks.
+     * Whether votes and certificates of a round are of no use if they arrive unsolicited, as this replica is far from
+     * applying them. Anybody can replay all those of an epoch, and a replica that is behind would keep each one. It
+     * gets the certificates that it needs with their blocks.
      *
      * @param behind whether peers are known to have final blocks that this replica lacks
      */
@@ -313,7 +313,8 @@ public final class Consensus {
             return false;
         }
         return highestFinalization().number() - view > ConsensusConfig.WINDOW
-                || (epoch.size() >= VIEWS_WHILE_BEHIND && (finalizer.target().isPresent() || behind.getAsBoolean()));
+                || (epoch.size() >= MAX_VIEWS_WHILE_BEHIND
+                        && (finalizer.target().isPresent() || behind.getAsBoolean()));
     }
 
     /** Whether a finalization waits for its blocks. */
@@ -351,9 +352,9 @@ public final class Consensus {
         progress();
     }
 
-    /** Called when a validator passed transactions to this replica for a round, which may not have begun. */
-    public void onPassed(ValidatorIndex validator, Round round) {
-        pacemaker.pass(validator, round);
+    /** Called when a validator forwarded transactions to this replica for a round, which may not have begun. */
+    public void onForwarded(ValidatorIndex validator, Round round) {
+        pacemaker.onForwarded(validator, round);
         if (round.equals(epoch.round()) && epoch.leads(epoch.current())) {
             makeUrgent();
             progress();
@@ -361,17 +362,17 @@ public final class Consensus {
     }
 
     /**
-     * Whether a vote that need not be counted should still be verified and forwarded, as a sign of life of its author.
+     * Whether a vote that need not be counted should still be verified and forwarded, as a heartbeat of its author.
      */
-    public boolean isSignOfLife(Vote vote) {
+    public boolean isHeartbeat(Vote vote) {
         return isOpen(vote.subject().round())
                 && epoch.admits(vote.subject().view())
-                && activity.isNews(vote.validator(), vote.subject().view());
+                && activity.isHeartbeatDue(vote.validator(), vote.subject().view());
     }
 
     /** Called when a validator showed that it is alive by a vote that was not counted. */
-    public void onSignOfLife(ValidatorIndex validator) {
-        activity.hear(validator, epoch.current());
+    public void onHeartbeat(ValidatorIndex validator) {
+        activity.recordActivity(validator, epoch.current());
     }
 
     /** Called when a timer fires. Timers of another round are ignored. */
@@ -382,7 +383,7 @@ public final class Consensus {
             epoch.view(epoch.current()).recordTimedOut();
         } else if (timer instanceof Timer.Idle idle && idle.round().equals(epoch.round())) {
             makeUrgent();
-        } else if (timer instanceof Timer.Ripen ripen && ripen.round().equals(epoch.round())) {
+        } else if (timer instanceof Timer.Ripen recheck && recheck.round().equals(epoch.round())) {
             pacemaker.onRecheck();
             dirty = true;
         } else if (timer instanceof Timer.Repeat repeat && repeat.round().equals(epoch.round())) {
@@ -402,10 +403,10 @@ public final class Consensus {
                     && !votingStopped
                     && !finalizer.isStepFull()
                     && !config.hasReachedHalt(tree.head().height())) {
-                boolean look = dirty;
+                boolean changed = dirty;
                 dirty = false;
-                again |= look && tryPropose();
-                again |= look && tryNotarize();
+                again |= changed && tryPropose();
+                again |= changed && tryNotarize();
                 again |= tryNullify();
                 again |= dirty;
             }
@@ -415,7 +416,7 @@ public final class Consensus {
     private boolean finalizeOne() {
         Finalizer.Applied applied = finalizer.applyOne(epoch);
         if (applied.any()) {
-            pacemaker.pace().finalized(epoch.finalized(), epoch::isNullified);
+            pacemaker.latency().finalized(epoch.finalized(), epoch::isNullified);
         }
         applied.next().ifPresent(next -> begin(next, applied.by()));
         dirty |= applied.any();
@@ -437,9 +438,9 @@ public final class Consensus {
         // already, if the signing history was imported without the blocks.
         List<Vote> signed = effects.signedIn(next.epoch());
         signed.forEach(vote -> recordOwn(epoch.view(vote.subject().view()), vote));
-        raise(View.ZERO.next(), by);
+        advanceView(View.ZERO.next(), by);
         if (started) {
-            signed.forEach(effects::repeat);
+            signed.forEach(effects::resend);
             signed.forEach(this::count);
         }
     }
@@ -454,9 +455,9 @@ public final class Consensus {
         }
         Proposer.Plan plan = proposer.plan(epoch, now, effects.pending(), pacemaker.isUrgent());
         if (plan instanceof Proposer.Plan.NeedsCertificate needs) {
-            effects.wantCertificates(epoch.round(needs.view()), Optional.empty());
+            effects.requestCertificates(epoch.round(needs.view()), Optional.empty());
         } else if (plan instanceof Proposer.Plan.NeedsBlock needs) {
-            effects.wantBlock(needs.block(), Optional.empty());
+            effects.requestBlock(needs.block(), Optional.empty());
         } else if (plan instanceof Proposer.Plan.Propose propose) {
             Block block = propose.block();
             emptyAt = block.transactions().isEmpty() ? Optional.of(now) : Optional.empty();
@@ -472,7 +473,7 @@ public final class Consensus {
             return vote.isPresent();
         } else if (plan instanceof Proposer.Plan.Impossible impossible && !impossibleIn.equals(epoch.round())) {
             impossibleIn = epoch.round();
-            effects.unproposable(epoch.round(), Optional.empty(), impossible.reason());
+            effects.proposalFailed(epoch.round(), Optional.empty(), impossible.reason());
         }
         return false;
     }
@@ -484,26 +485,26 @@ public final class Consensus {
         }
         Proposal proposal = state.proposal().get();
         Optional<ValidatorIndex> leader = Optional.of(proposal.vote().validator());
-        Voter.Judgement judgement = voter.judge(epoch, proposal, now);
-        boolean isEarly = judgement instanceof Voter.Judgement.Early;
-        if (isEarly || judgement instanceof Voter.Judgement.Good) {
-            punctuality.judge(proposal.vote().validator(), state.view(), isEarly);
+        Voter.Validation validation = voter.validate(epoch, proposal, now);
+        boolean isEarly = validation instanceof Voter.Validation.Early;
+        if (isEarly || validation instanceof Voter.Validation.Valid) {
+            punctuality.record(proposal.vote().validator(), state.view(), isEarly);
         }
-        if (judgement instanceof Voter.Judgement.Good) {
+        if (validation instanceof Voter.Validation.Valid) {
             // consensus.md, Notarize: durably stored
             tree.journal(proposal.block().id());
             return cast(state, proposal.vote().subject());
         }
-        if (judgement instanceof Voter.Judgement.Invalid invalid) {
+        if (validation instanceof Voter.Validation.Invalid invalid) {
             state.recordInvalid();
             effects.invalid(proposal, invalid.reason());
             tree.checked(proposal.block().id())
                     .ifPresent(block -> equivocations.onProposal(epoch, state, proposal.vote(), block));
-        } else if (judgement instanceof Voter.Judgement.NeedsCertificate needs) {
-            effects.wantCertificates(epoch.round(needs.view()), leader);
-        } else if (judgement instanceof Voter.Judgement.NeedsBlock needs) {
-            effects.wantBlock(needs.block(), leader);
-        } else if (judgement instanceof Voter.Judgement.Early early) {
+        } else if (validation instanceof Voter.Validation.NeedsCertificate needs) {
+            effects.requestCertificates(epoch.round(needs.view()), leader);
+        } else if (validation instanceof Voter.Validation.NeedsBlock needs) {
+            effects.requestBlock(needs.block(), leader);
+        } else if (validation instanceof Voter.Validation.Early early) {
             pacemaker.scheduleRecheck(epoch.round(), early.delay());
         }
         return false;
@@ -514,7 +515,7 @@ public final class Consensus {
         if (!Voter.mayNullify(epoch, state, activity, punctuality) || !cast(state, Subject.nullify(epoch.round()))) {
             return false;
         }
-        pacemaker.repeat(epoch.round(state.view()));
+        pacemaker.scheduleResend(epoch.round(state.view()));
         return true;
     }
 
@@ -560,9 +561,9 @@ public final class Consensus {
         VoteTally.Outcome outcome = state.tally().add(vote);
         // Anybody can repeat an old vote. That shows only that its author was alive then.
         boolean old =
-                outcome instanceof VoteTally.Outcome.Repeated && subject.view().isBefore(epoch.current());
-        activity.hearChecked(vote.validator(), subject.view(), old ? subject.view() : epoch.current());
-        if (outcome instanceof VoteTally.Outcome.Repeated || outcome instanceof VoteTally.Outcome.Surplus) {
+                outcome instanceof VoteTally.Outcome.Duplicate && subject.view().isBefore(epoch.current());
+        activity.recordVerifiedVote(vote.validator(), subject.view(), old ? subject.view() : epoch.current());
+        if (outcome instanceof VoteTally.Outcome.Duplicate || outcome instanceof VoteTally.Outcome.OverLimit) {
             return false;
         }
         equivocations.onCounted(epoch, state, vote, found);
@@ -575,7 +576,7 @@ public final class Consensus {
                 && !subject.view().isBefore(epoch.current())
                 && !tree.holds(subject.block())) {
             // consensus.md, Fetch: a notarize vote for a block that is not held starts its fetch at once
-            effects.wantBlock(subject.block(), Optional.of(vote.validator()));
+            effects.requestBlock(subject.block(), Optional.of(vote.validator()));
         }
         return true;
     }
@@ -597,35 +598,35 @@ public final class Consensus {
         if (certificate.kind() != VoteKind.NULLIFY) {
             tree.keep(certificate.subject().block(), view, Reason.CERTIFIED);
         }
-        activity.hear(certificate.signers(), epoch.current());
+        activity.recordActivity(certificate.signers(), epoch.current());
         proposer.certified(certificate, now);
         dirty = true;
         if (started) {
-            effects.hold(certificate);
+            effects.storeCertificate(certificate);
         }
         switch (certificate.kind()) {
             case NOTARIZE -> {
-                pacemaker.pace().notarized(view, now);
+                pacemaker.latency().notarized(view, now);
                 castFinalize(state, certificate);
             }
             case FINALIZE -> finalizer.add(certificate);
             case NULLIFY -> {} // consensus.md, Nullification: nothing more than entering the next view, below
         }
-        raise(certificate);
+        advanceView(certificate);
         return true;
     }
 
-    private void raise(Certificate certificate) {
-        raise(certificate.view().next(), Optional.of(certificate));
+    private void advanceView(Certificate certificate) {
+        advanceView(certificate.view().next(), Optional.of(certificate));
     }
 
-    private void raise(View view, Optional<Certificate> by) {
+    private void advanceView(View view, Optional<Certificate> by) {
         // consensus.md, Enter: views only go up
         if (!view.isAfter(epoch.current())) {
             return;
         }
-        if (view.number() - epoch.current().number() > ConsensusConfig.SKIP_AFTER) {
-            activity.listenFrom(view);
+        if (view.number() - epoch.current().number() > ConsensusConfig.SKIP_AFTER_VIEWS) {
+            activity.trackFrom(view);
         }
         epoch.enter(view);
         epoch.view(view)
@@ -643,7 +644,7 @@ public final class Consensus {
         dirty = true;
         pacemaker.begin(round, epoch.leads(round.view()), highestFinalization(), now);
         if (epoch.view(round.view()).sent(VoteKind.NULLIFY)) {
-            pacemaker.repeat(round);
+            pacemaker.scheduleResend(round);
         }
         // If this replica has just proposed an empty block, the pending transactions cannot be in the next block
         // either. A validator that is a quorum by itself would otherwise propose empty blocks without end.
@@ -681,9 +682,9 @@ public final class Consensus {
         // consensus.md, Repeat
         Vote nullify = epoch.view(epoch.current()).own().get(VoteKind.NULLIFY);
         if (nullify != null) {
-            effects.repeat(nullify);
-            entry.ifPresent(effects::repeat);
-            pacemaker.repeat(epoch.round());
+            effects.resend(nullify);
+            entry.ifPresent(effects::resend);
+            pacemaker.scheduleResend(epoch.round());
         }
     }
 

@@ -27,13 +27,13 @@ public record ConsensusConfig(
     public static final int WINDOW = 64;
 
     /** A leader proposes an empty block if this many blocks, its parent included, are not final. */
-    public static final int MAX_UNFINAL = 64;
+    public static final int MAX_UNFINALIZED = 64;
 
     /** A validator delays its vote for a block whose time is further ahead of its clock than this. */
     public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
     /** The view of a leader that was silent for this many views is skipped at once. */
-    public static final int SKIP_AFTER = 10;
+    public static final int SKIP_AFTER_VIEWS = 10;
 
     /** The settings of a chain, without a halt height. */
     public static ConsensusConfig of(Genesis genesis) {

@@ -35,16 +35,16 @@ public interface Effects {
     List<Vote> signedIn(Epoch epoch);
 
     /** Sends a vote again that was cast and persisted earlier. */
-    void repeat(Vote vote);
+    void resend(Vote vote);
 
     /** Sends one of this replica's own proposals again that was persisted earlier. */
-    void repeat(Proposal proposal, Optional<Certificate> entry);
+    void resend(Proposal proposal, Optional<Certificate> entry);
 
     /** Sends a certificate to all again. */
-    void repeat(Certificate certificate);
+    void resend(Certificate certificate);
 
     /** Persists and relays a certificate that was formed here or received for the first time. */
-    void hold(Certificate certificate);
+    void storeCertificate(Certificate certificate);
 
     /** Persists a block that is not final, because this replica votes for it or holds a certificate of it. */
     void store(Block block);
@@ -58,10 +58,10 @@ public interface Effects {
     void arm(Timer timer, Duration delay);
 
     /** Requests certificates of a round, first from {@code likely} if given. Repeated calls are cheap. */
-    void wantCertificates(Round round, Optional<ValidatorIndex> likely);
+    void requestCertificates(Round round, Optional<ValidatorIndex> likely);
 
     /** Requests a block, first from {@code likely} if given. Repeated calls are cheap. */
-    void wantBlock(BlockId block, Optional<ValidatorIndex> likely);
+    void requestBlock(BlockId block, Optional<ValidatorIndex> likely);
 
     /** Whether the store holds a block as final. */
     boolean isFinal(BlockId block);
@@ -82,7 +82,7 @@ public interface Effects {
      * Reports evidence of misbehaviour; it may be known already. Returns false if the evidence pool is full, so that
      * the evidence must be reported again later.
      */
-    boolean accuse(Evidence evidence);
+    boolean reportEvidence(Evidence evidence);
 
     /** Called when a vote was counted for the first time. */
     void counted(Vote vote);
@@ -94,5 +94,5 @@ public interface Effects {
      * Called when this replica leads a round but could not execute its own block, which is a bug. The culprit must be
      * removed from the pending transactions. Without a culprit, nothing is proposed.
      */
-    void unproposable(Round round, Optional<Transaction> culprit, String reason);
+    void proposalFailed(Round round, Optional<Transaction> culprit, String reason);
 }

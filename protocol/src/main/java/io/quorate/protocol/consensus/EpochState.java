@@ -150,7 +150,7 @@ final class EpochState {
     }
 
     /** The past views within a window below the current one, lowest first. */
-    Collection<ViewState> left() {
+    Collection<ViewState> pastViews() {
         View lowest = current.number() > ConsensusConfig.WINDOW ? current.plus(-ConsensusConfig.WINDOW) : View.ZERO;
         return views.subMap(lowest, current).values();
     }

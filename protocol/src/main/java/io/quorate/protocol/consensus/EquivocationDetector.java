@@ -35,7 +35,7 @@ final class EquivocationDetector {
     private static final int MAX_REFUSED_PROPOSALS = 64;
 
     /** Maximum number of contradicting votes that are sent in answer to one status. */
-    private static final int ANSWERS = 8;
+    private static final int MAX_VOTES_PER_RESPONSE = 8;
 
     private final Effects effects;
     private Optional<EpochState> ended = Optional.empty();
@@ -127,7 +127,7 @@ final class EquivocationDetector {
         ViewState state = epoch.view(vote.subject().view());
         Optional<Evidence> found = state.tally().evidence(vote);
         VoteTally.Outcome outcome = state.tally().add(vote);
-        if (!(outcome instanceof VoteTally.Outcome.Repeated) && !(outcome instanceof VoteTally.Outcome.Surplus)) {
+        if (!(outcome instanceof VoteTally.Outcome.Duplicate) && !(outcome instanceof VoteTally.Outcome.OverLimit)) {
             onCounted(epoch, state, vote, found);
         }
         if (outcome instanceof VoteTally.Outcome.Certified certified) {
@@ -185,11 +185,11 @@ final class EquivocationDetector {
     }
 
     private static void addDissent(EpochState epoch, List<VoteHoldings> dissent) {
-        epoch.left().forEach(state -> dissent.addAll(state.tally().dissent()));
+        epoch.pastViews().forEach(state -> dissent.addAll(state.tally().dissent()));
     }
 
     /** A few held votes that contradict those a peer reports. The peer holds the other half of each proof. */
-    List<Vote> against(EpochState current, List<VoteHoldings> dissent) {
+    List<Vote> conflictingVotes(EpochState current, List<VoteHoldings> dissent) {
         List<Vote> votes = new ArrayList<>();
         for (VoteHoldings reported : dissent) {
             Subject subject = reported.subject();
@@ -202,8 +202,8 @@ final class EquivocationDetector {
                 continue; // anybody can name a thousand voters
             }
             for (int i = voters.nextAfter(-1); i >= 0; i = voters.nextAfter(i)) {
-                against(epoch.get(), new ValidatorIndex(i), subject).ifPresent(votes::add);
-                if (votes.size() == ANSWERS) {
+                conflictingVotes(epoch.get(), new ValidatorIndex(i), subject).ifPresent(votes::add);
+                if (votes.size() == MAX_VOTES_PER_RESPONSE) {
                     return votes;
                 }
             }
@@ -211,14 +211,14 @@ final class EquivocationDetector {
         return votes;
     }
 
-    private Optional<Vote> against(EpochState epoch, ValidatorIndex validator, Subject subject) {
+    private Optional<Vote> conflictingVotes(EpochState epoch, ValidatorIndex validator, Subject subject) {
         ViewState state = epoch.view(subject.view());
         state.takeContradicting(validator, subject).ifPresent(unchecked -> {
             if (unchecked.check().get() instanceof Verdict.Accepted<Vote>) {
                 compare(epoch, unchecked.vote());
             }
         });
-        return state.tally().against(validator, subject);
+        return state.tally().conflictingVote(validator, subject);
     }
 
     /** Keeps an unverified vote that came from its author, for comparison with later votes. */
@@ -262,7 +262,7 @@ final class EquivocationDetector {
      * later.
      */
     private void accuseLeader(ViewState state, Evidence evidence) {
-        if (!effects.accuse(evidence) && refusedProposals < MAX_REFUSED_PROPOSALS) {
+        if (!effects.reportEvidence(evidence) && refusedProposals < MAX_REFUSED_PROPOSALS) {
             refusedProposals++;
             state.keepLeaderEvidence(evidence);
         }
@@ -273,7 +273,7 @@ final class EquivocationDetector {
             if (isFuture(epoch, state)) {
                 hasDeferred |= state.hasDeferredEvidence();
             } else if (state.takeDeferredEvidence()) {
-                state.tally().evidence().forEach(effects::accuse);
+                state.tally().evidence().forEach(effects::reportEvidence);
                 state.takeLeaderEvidence().ifPresent(evidence -> accuseLeader(state, evidence));
             }
         }
@@ -281,7 +281,7 @@ final class EquivocationDetector {
 
     /** Called with a leader's notarize vote and its block, to report an invalid proposal. */
     void onProposal(EpochState epoch, ViewState state, Vote vote, CheckedBlock block) {
-        block.against(vote).filter(evidence -> state.markLeaderGuilty()).ifPresent(evidence -> {
+        block.evidenceFor(vote).filter(evidence -> state.markLeaderGuilty()).ifPresent(evidence -> {
             if (isFuture(epoch, state)) {
                 // A proposal is received only once, so evidence from a leader that proposes early must be kept.
                 state.keepLeaderEvidence(evidence);
@@ -303,7 +303,7 @@ final class EquivocationDetector {
             // validators.md: nodes pool evidence of future rounds for nobody
             defer(state);
         } else {
-            effects.accuse(evidence);
+            effects.reportEvidence(evidence);
         }
     }
 }

@@ -19,13 +19,13 @@ final class Finalizer {
      * Maximum work of one step, in operations: a fraction of a second. A replica that is behind may have thousands of
      * blocks to commit. It must send messages and answer timers meanwhile.
      */
-    private static final int STEP_WORK = 10_000;
+    private static final int MAX_STEP_WORK = 10_000;
 
     /** The work of a block without operations. */
     private static final int BLOCK_WORK = 100;
 
     /** Results of this size count like one operation, since a step holds receipts and events until it ends. */
-    private static final int WORK_BYTES = 4_096;
+    private static final int BYTES_PER_WORK_UNIT = 4_096;
 
     private final ConsensusConfig config;
     private final BlockTree tree;
@@ -62,7 +62,7 @@ final class Finalizer {
 
     /** Whether this step has committed as much as it may, and more may follow. If so, the next step goes on at once. */
     boolean isStepFull() {
-        if (limited && work >= STEP_WORK && !waiting.isEmpty() && !continues) {
+        if (limited && work >= MAX_STEP_WORK && !waiting.isEmpty() && !continues) {
             continues = true;
             effects.arm(new Timer.Continue(), Duration.ZERO);
         }
@@ -94,7 +94,7 @@ final class Finalizer {
         if (isStepFull()) {
             return Applied.NOTHING;
         }
-        for (Certificate certificate : ends()) {
+        for (Certificate certificate : lowestAndHighest()) {
             BlockId block = certificate.subject().block();
             BlockTree.Path path = tree.path(block);
             if (block.equals(tree.head().id())
@@ -111,7 +111,7 @@ final class Finalizer {
                         + " contradicts the finalized block " + tree.head()
                         + ": a third or more of the power is Byzantine, or this disk is of another chain");
             }
-            effects.wantBlock(path.missing().get(), Optional.empty());
+            effects.requestBlock(path.missing().get(), Optional.empty());
         }
         return Applied.NOTHING;
     }
@@ -119,7 +119,7 @@ final class Finalizer {
     /**
      * The lowest waiting finalization, which is applied next, and the highest, which shows which blocks are missing.
      */
-    private List<Certificate> ends() {
+    private List<Certificate> lowestAndHighest() {
         return switch (waiting.size()) {
             case 0 -> List.of();
             case 1 -> List.of(waiting.firstEntry().getValue());
@@ -159,7 +159,7 @@ final class Finalizer {
                             Math.max(
                                     block.header().operationCount(),
                                     block.header().transactionCount()),
-                            (int) (valid.footprint() / WORK_BYTES));
+                            (int) (valid.footprint() / BYTES_PER_WORK_UNIT));
             if (!block.id().equals(certificate.subject().block()) && isStepFull()) {
                 return Applied.NOTHING;
             }
@@ -176,7 +176,7 @@ final class Finalizer {
                 .flatMap(state -> state.certificate(VoteKind.NOTARIZE))
                 .isEmpty()) {
             // consensus.md, Finalization: its notarization is fetched too
-            effects.wantCertificates(certificate.round(), Optional.empty());
+            effects.requestCertificates(certificate.round(), Optional.empty());
         }
         return new Applied(Optional.of(certificate), next);
     }

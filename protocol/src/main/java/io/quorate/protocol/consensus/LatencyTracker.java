@@ -18,33 +18,33 @@ import java.util.function.Predicate;
  */
 final class LatencyTracker {
     /** Number of final views whose latency is kept. */
-    private static final int VIEWS = 16;
+    private static final int MAX_SAMPLES = 16;
 
-    private final Duration least;
+    private final Duration minDelta;
     /** Measurements of views that are not final yet. If there are too many, the lowest view is dropped. */
-    private final TreeMap<View, Measured> open = new TreeMap<>();
+    private final TreeMap<View, Sample> open = new TreeMap<>();
 
     private final Deque<Duration> last = new ArrayDeque<>();
     private Duration delta;
 
-    private static final class Measured {
+    private static final class Sample {
         private final Duration base;
-        private final TimeoutPolicy.Waits waits;
+        private final TimeoutPolicy.Timeouts timeouts;
         private BlockTime start;
         /** Half the time from the start to the notarization; negative until there is one. */
         private Duration delay = Duration.ofMillis(-1);
 
-        Measured(Duration base, TimeoutPolicy.Waits waits, BlockTime start) {
+        Sample(Duration base, TimeoutPolicy.Timeouts timeouts, BlockTime start) {
             this.base = base;
-            this.waits = waits;
+            this.timeouts = timeouts;
             this.start = start;
         }
     }
 
     /** Starts with the Delta of genesis, which is also the minimum. */
-    LatencyTracker(Duration least) {
-        this.least = least;
-        this.delta = least;
+    LatencyTracker(Duration minDelta) {
+        this.minDelta = minDelta;
+        this.delta = minDelta;
     }
 
     /** The current estimate of Delta, from which timeouts are computed. */
@@ -52,38 +52,38 @@ final class LatencyTracker {
         return delta;
     }
 
-    /** Called when a view is entered. Its timers run from {@code start}, or earlier: see {@link #hasten}. */
-    void begin(View view, TimeoutPolicy.Waits waits, BlockTime start) {
-        open.put(view, new Measured(delta, waits, start));
+    /** Called when a view is entered. Its timers run from {@code start}, or earlier: see {@link #startEarly}. */
+    void begin(View view, TimeoutPolicy.Timeouts timeouts, BlockTime start) {
+        open.put(view, new Sample(delta, timeouts, start));
         if (open.size() > ConsensusConfig.WINDOW) {
             open.pollFirstEntry();
         }
     }
 
     /** Called when a view's timers are started early. */
-    void hasten(View view, BlockTime now) {
-        Measured measured = open.get(view);
-        if (measured != null && measured.start.isAfter(now)) {
-            measured.start = now;
+    void startEarly(View view, BlockTime now) {
+        Sample sample = open.get(view);
+        if (sample != null && sample.start.isAfter(now)) {
+            sample.start = now;
         }
     }
 
     /** Called when the notarization of a view is known. */
     void notarized(View view, BlockTime now) {
-        Measured measured = open.get(view);
-        if (measured != null && measured.delay.isNegative()) {
-            Duration half = Duration.ofMillis(Math.max(0, now.millis() - measured.start.millis()))
+        Sample sample = open.get(view);
+        if (sample != null && sample.delay.isNegative()) {
+            Duration half = Duration.ofMillis(Math.max(0, now.millis() - sample.start.millis()))
                     .dividedBy(2);
-            measured.delay = half.compareTo(measured.waits.view()) < 0 ? half : measured.waits.view();
+            sample.delay = half.compareTo(sample.timeouts.view()) < 0 ? half : sample.timeouts.view();
         }
     }
 
     /** Called when all views up to {@code upTo} are decided. The latency of those that were not nullified is used. */
     void finalized(View upTo, Predicate<View> nullified) {
         var decided = open.headMap(upTo, true);
-        decided.forEach((view, measured) -> {
-            if (!measured.delay.isNegative() && !nullified.test(view)) {
-                add(measured);
+        decided.forEach((view, sample) -> {
+            if (!sample.delay.isNegative() && !nullified.test(view)) {
+                add(sample);
             }
         });
         decided.clear();
@@ -95,25 +95,25 @@ final class LatencyTracker {
         open.clear();
     }
 
-    private void add(Measured measured) {
-        boolean lengthened = measured.waits.between().compareTo(measured.base) > 0;
-        if (lengthened && measured.delay.compareTo(measured.base) > 0) {
+    private void add(Sample sample) {
+        boolean lengthened = sample.timeouts.between().compareTo(sample.base) > 0;
+        if (lengthened && sample.delay.compareTo(sample.base) > 0) {
             last.clear();
-        } else if (last.size() == VIEWS) {
+        } else if (last.size() == MAX_SAMPLES) {
             last.removeFirst();
         }
-        last.addLast(measured.delay);
+        last.addLast(sample.delay);
     }
 
     private Duration median() {
         if (last.isEmpty()) {
-            return least;
+            return minDelta;
         }
         List<Duration> sorted = last.stream().sorted().toList();
-        Duration paced = sorted.get((sorted.size() - 1) / 2).multipliedBy(3).dividedBy(2);
-        if (paced.compareTo(TimeoutPolicy.LONGEST) > 0) {
-            return TimeoutPolicy.LONGEST;
+        Duration estimate = sorted.get((sorted.size() - 1) / 2).multipliedBy(3).dividedBy(2);
+        if (estimate.compareTo(TimeoutPolicy.MAX_TIMEOUT) > 0) {
+            return TimeoutPolicy.MAX_TIMEOUT;
         }
-        return paced.compareTo(least) > 0 ? paced : least;
+        return estimate.compareTo(minDelta) > 0 ? estimate : minDelta;
     }
 }

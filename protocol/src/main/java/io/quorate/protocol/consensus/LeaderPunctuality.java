@@ -11,22 +11,22 @@ import io.quorate.protocol.types.View;
  */
 final class LeaderPunctuality {
     private final ValidatorSet set;
-    /** For each validator, how many of its last proposals in a row were early when they were first judged. */
+    /** For each validator, how many of its last proposals in a row were early when they were first validated. */
     private final int[] early;
-    /** For each validator, the view of its last judged proposal; 0 if there was none. */
-    private final long[] judged;
+    /** For each validator, the view of its last validated proposal; 0 if there was none. */
+    private final long[] lastView;
 
     LeaderPunctuality(ValidatorSet set) {
         this.set = set;
         this.early = new int[set.size()];
-        this.judged = new long[set.size()];
+        this.lastView = new long[set.size()];
     }
 
-    /** Called with each judgement of a leader's proposal. Only the first one in a view counts. */
-    void judge(ValidatorIndex leader, View view, boolean isEarly) {
+    /** Called each time a leader's proposal is validated. Only the first call in a view counts. */
+    void record(ValidatorIndex leader, View view, boolean isEarly) {
         int index = leader.number();
-        if (judged[index] != view.number()) {
-            judged[index] = view.number();
+        if (lastView[index] != view.number()) {
+            lastView[index] = view.number();
             early[index] = isEarly ? early[index] + 1 : 0;
         }
     }
@@ -35,13 +35,13 @@ final class LeaderPunctuality {
      * Whether the leader's proposal in this view is early, like its last one, while those of a quorum were not. Without
      * that quorum, this replica's own clock may be slow.
      */
-    boolean isFast(ValidatorIndex leader, View view, ValidatorIndex self) {
-        if (judged[leader.number()] != view.number() || early[leader.number()] < 2) {
+    boolean hasFastClock(ValidatorIndex leader, View view, ValidatorIndex self) {
+        if (lastView[leader.number()] != view.number() || early[leader.number()] < 2) {
             return false;
         }
         Signers punctual = Signers.none(set.size()).with(self);
         for (ValidatorIndex index : set.indexes()) {
-            if (judged[index.number()] > 0 && early[index.number()] == 0) {
+            if (lastView[index.number()] > 0 && early[index.number()] == 0) {
                 punctual = punctual.with(index);
             }
         }

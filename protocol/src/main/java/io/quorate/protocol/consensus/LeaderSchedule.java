@@ -77,19 +77,19 @@ public final class LeaderSchedule {
     }
 
     private static int[] ties(Hash seed, int size) {
-        record Drawn(int index, Hash lot) {}
-        List<Drawn> order = IntStream.range(0, size)
-                .mapToObj(index -> new Drawn(index, lot(seed, index)))
-                .sorted(Comparator.comparing(Drawn::lot))
+        record Ranked(int index, Hash tieBreaker) {}
+        List<Ranked> order = IntStream.range(0, size)
+                .mapToObj(index -> new Ranked(index, tieBreaker(seed, index)))
+                .sorted(Comparator.comparing(Ranked::tieBreaker))
                 .toList();
         int[] ties = new int[size];
-        for (int place = 0; place < size; place++) {
-            ties[order.get(place).index()] = place;
+        for (int rank = 0; rank < size; rank++) {
+            ties[order.get(rank).index()] = rank;
         }
         return ties;
     }
 
-    private static Hash lot(Hash seed, int index) {
+    private static Hash tieBreaker(Hash seed, int index) {
         return Sha256.hash(
                 seed.toBytes(), ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
     }

@@ -15,23 +15,23 @@ import java.util.TreeMap;
  */
 final class Pacemaker {
     private final Duration blockInterval;
-    private final TimeoutPolicy timeouts;
+    private final TimeoutPolicy policy;
     private final LatencyTracker latency;
     private final Effects effects;
-    /** For each validator, the latest round for which it passed transactions to this replica. */
-    private final TreeMap<ValidatorIndex, Round> passed = new TreeMap<>();
+    /** For each validator, the latest round for which it forwarded transactions to this replica. */
+    private final TreeMap<ValidatorIndex, Round> forwarded = new TreeMap<>();
 
-    private TimeoutPolicy.Waits waits;
+    private TimeoutPolicy.Timeouts timeouts;
     private boolean urgent;
     private boolean timersStarted;
     private boolean recheckArmed;
 
     Pacemaker(ConsensusConfig config, Effects effects) {
         this.blockInterval = config.blockInterval();
-        this.timeouts = new TimeoutPolicy(config.delta());
+        this.policy = new TimeoutPolicy(config.delta());
         this.latency = new LatencyTracker(config.delta());
         this.effects = effects;
-        this.waits = timeouts.waits(View.ZERO.next(), View.ZERO);
+        this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
     }
 
     /**
@@ -39,13 +39,13 @@ final class Pacemaker {
      */
     void begin(Round round, boolean leads, View finalized, BlockTime now) {
         // consensus.md, Timers and Idle
-        waits = new TimeoutPolicy(latency.delta()).waits(round.view(), finalized);
-        latency.begin(round.view(), waits, now.plus(blockInterval));
+        timeouts = new TimeoutPolicy(latency.delta()).timeouts(round.view(), finalized);
+        latency.begin(round.view(), timeouts, now.plus(blockInterval));
         timersStarted = false;
         recheckArmed = false;
-        effects.arm(new Timer.Leader(round), blockInterval.plus(waits.leader()));
-        effects.arm(new Timer.ViewEnd(round), blockInterval.plus(waits.view()));
-        urgent = leads && passed.containsValue(round);
+        effects.arm(new Timer.Leader(round), blockInterval.plus(timeouts.leader()));
+        effects.arm(new Timer.ViewEnd(round), blockInterval.plus(timeouts.view()));
+        urgent = leads && forwarded.containsValue(round);
         if (leads) {
             effects.arm(new Timer.Idle(round), blockInterval);
         }
@@ -55,32 +55,32 @@ final class Pacemaker {
     void startTimers(Round round, BlockTime now) {
         if (!timersStarted) {
             timersStarted = true;
-            latency.hasten(round.view(), now);
-            effects.arm(new Timer.Leader(round), waits.leader());
-            effects.arm(new Timer.ViewEnd(round), waits.view());
+            latency.startEarly(round.view(), now);
+            effects.arm(new Timer.Leader(round), timeouts.leader());
+            effects.arm(new Timer.ViewEnd(round), timeouts.view());
         }
     }
 
     /** Measures message latency, on which the timeouts are based. */
-    LatencyTracker pace() {
+    LatencyTracker latency() {
         return latency;
     }
 
-    /** A validator passed this replica transactions for a round, which may not have begun. */
-    void pass(ValidatorIndex validator, Round round) {
+    /** A validator forwarded transactions to this replica for a round, which may not have begun. */
+    void onForwarded(ValidatorIndex validator, Round round) {
         // consensus.md, Idle: counts even if it arrives before the leader enters that view
-        passed.merge(validator, round, (a, b) -> a.isAfter(b) ? a : b);
+        forwarded.merge(validator, round, (a, b) -> a.isAfter(b) ? a : b);
     }
 
-    /** Begins an epoch: forgets which transactions were passed, except for the epoch's first view. */
+    /** Begins an epoch: forgets which transactions were forwarded, except for the epoch's first view. */
     void beginEpoch(Epoch epoch) {
         Round first = new Round(epoch, View.ZERO.next());
-        passed.values().removeIf(round -> !round.equals(first));
+        forwarded.values().removeIf(round -> !round.equals(first));
         latency.beginEpoch();
     }
 
     Duration viewTimer() {
-        return waits.view();
+        return timeouts.view();
     }
 
     /** Whether the view's timers were started early. */
@@ -109,8 +109,8 @@ final class Pacemaker {
         recheckArmed = false;
     }
 
-    /** Schedules the repetition of this round's messages. */
-    void repeat(Round round) {
-        effects.arm(new Timer.Repeat(round), timeouts.retry());
+    /** Schedules the retransmission of this round's messages. */
+    void scheduleResend(Round round) {
+        effects.arm(new Timer.Repeat(round), policy.retry());
     }
 }

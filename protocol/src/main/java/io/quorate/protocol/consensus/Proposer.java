@@ -98,10 +98,10 @@ final class Proposer {
             // halt height
             return new Plan.Propose(parent.get(), view);
         }
-        return fresh(epoch, parent.get(), view, now, pending, urgent);
+        return buildBlock(epoch, parent.get(), view, now, pending, urgent);
     }
 
-    private Plan fresh(
+    private Plan buildBlock(
             EpochState epoch,
             Block parent,
             View parentView,
@@ -110,10 +110,11 @@ final class Proposer {
             boolean urgent) {
         BlockTime time = BlockTime.max(parent.header().time(), now);
         ReadableState state = tree.stateAfter(parent.id());
-        budget.follows(epoch.current().number() - epoch.finalized().number() - 1);
+        budget.setOpenViews(epoch.current().number() - epoch.finalized().number() - 1);
         // consensus.md, Blocks and execution: too many ancestors that are not final
-        Choice choice =
-                tree.isLong(parent) ? Choice.NONE : choose(state, time, pending, tree.transactionsAbove(parent.id()));
+        Choice choice = tree.isBacklogged(parent)
+                ? Choice.NONE
+                : choose(state, time, pending, tree.transactionsAbove(parent.id()));
         List<Transaction> chosen = choice.transactions();
         if (chosen.isEmpty() && !urgent) {
             return new Plan.Idle();
@@ -133,7 +134,7 @@ final class Proposer {
                 return new Plan.Impossible(reason);
             }
             if (chosen.size() == 1) {
-                effects.unproposable(epoch.round(), Optional.of(chosen.get(0)), reason);
+                effects.proposalFailed(epoch.round(), Optional.of(chosen.get(0)), reason);
             }
             // One transaction that cannot be executed must neither stop the chain nor displace the others. So the
             // first half is tried, until it can be executed or only the culprit is left.
@@ -141,9 +142,9 @@ final class Proposer {
             outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
-        BlockBudget.End end = execution.receipts().size() < chosen.size()
-                ? BlockBudget.End.APPLICATION
-                : choice.full() ? BlockBudget.End.BUDGET : BlockBudget.End.NONE_PENDING;
+        BlockBudget.StopReason end = execution.receipts().size() < chosen.size()
+                ? BlockBudget.StopReason.APPLICATION
+                : choice.full() ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING;
         chosen = chosen.subList(0, execution.receipts().size());
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
@@ -198,20 +199,20 @@ final class Proposer {
                 continue;
             }
             int total = bytes + transaction.size();
-            int held = operations + transaction.operations().size();
+            int totalOperations = operations + transaction.operations().size();
             boolean fits = chosen.isEmpty()
                     || (chosen.size() < budget.transactions()
-                            && held <= budget.operations()
+                            && totalOperations <= budget.operations()
                             && total <= budget.bytes());
             if (!fits
-                    || held > config.limits().operations()
+                    || totalOperations > config.limits().operations()
                     || total > config.limits().bytes()) {
                 return new Choice(chosen, true);
             }
             chosen.add(transaction);
             ids.add(transaction.id());
             accusations += accusation ? 1 : 0;
-            operations = held;
+            operations = totalOperations;
             bytes = total;
         }
         return new Choice(chosen, false);

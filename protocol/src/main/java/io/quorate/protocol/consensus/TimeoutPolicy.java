@@ -11,24 +11,24 @@ import java.time.Duration;
  */
 public record TimeoutPolicy(Duration delta) {
     /** Maximum timeout of a view. */
-    public static final Duration LONGEST = Duration.ofSeconds(30);
+    public static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
     /** Number of views without finality before the timeouts grow. */
-    private static final int GRACE = 3;
+    private static final int GRACE_VIEWS = 3;
 
-    private static final BigInteger LONGEST_NANOS = BigInteger.valueOf(LONGEST.toNanos());
+    private static final BigInteger MAX_TIMEOUT_NANOS = BigInteger.valueOf(MAX_TIMEOUT.toNanos());
 
-    /** From here on even a base of one nanosecond, times 1.5^k, is over {@link #LONGEST}. */
-    private static final int LAST_K = 60;
+    /** From here on even a base of one nanosecond, times 1.5^k, is over {@link #MAX_TIMEOUT}. */
+    private static final int MAX_EXPONENT = 60;
 
     /**
      * Checks the range.
      *
-     * @throws IllegalArgumentException if {@code delta} is under 1 ms or over {@link #LONGEST}
+     * @throws IllegalArgumentException if {@code delta} is under 1 ms or over {@link #MAX_TIMEOUT}
      */
     public TimeoutPolicy {
-        if (delta.compareTo(Duration.ofMillis(1)) < 0 || delta.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("Delta is from 1 ms to " + LONGEST.toSeconds() + " s, not " + delta);
+        if (delta.compareTo(Duration.ofMillis(1)) < 0 || delta.compareTo(MAX_TIMEOUT) > 0) {
+            throw new IllegalArgumentException("Delta is from 1 ms to " + MAX_TIMEOUT.toSeconds() + " s, not " + delta);
         }
     }
 
@@ -39,7 +39,7 @@ public record TimeoutPolicy(Duration delta) {
      * @param view how long to wait for a certificate: 3 Delta
      * @param between the difference between the two: one Delta
      */
-    public record Waits(Duration leader, Duration view, Duration between) {}
+    public record Timeouts(Duration leader, Duration view, Duration between) {}
 
     /**
      * The timeouts of a view.
@@ -47,15 +47,15 @@ public record TimeoutPolicy(Duration delta) {
      * @param entered the view that is entered
      * @param finalized the view of the highest known finalization, {@link View#ZERO} at the epoch's start
      */
-    public Waits waits(View entered, View finalized) {
-        long k = k(entered, finalized);
-        return new Waits(scaled(2, k), scaled(3, k), scaled(1, k));
+    public Timeouts timeouts(View entered, View finalized) {
+        long k = backoffExponent(entered, finalized);
+        return new Timeouts(scaled(2, k), scaled(3, k), scaled(1, k));
     }
 
     /** The exponent: the views since the last finality, less 3, at least 0. */
-    static long k(View entered, View finalized) {
+    static long backoffExponent(View entered, View finalized) {
         // consensus.md, Timers: both are at least 0, so the difference does not overflow
-        return Math.max(0, entered.number() - finalized.number() - GRACE);
+        return Math.max(0, entered.number() - finalized.number() - GRACE_VIEWS);
     }
 
     /** The interval at which a replica repeats its messages in a view: Delta. */
@@ -68,13 +68,13 @@ public record TimeoutPolicy(Duration delta) {
         return delta.dividedBy(4);
     }
 
-    /** {@code factor * Delta * 1.5^k}, rounded down to a nanosecond, at most {@link #LONGEST}. */
+    /** {@code factor * Delta * 1.5^k}, rounded down to a nanosecond, at most {@link #MAX_TIMEOUT}. */
     private Duration scaled(int factor, long k) {
-        int power = (int) Math.min(k, LAST_K);
+        int power = (int) Math.min(k, MAX_EXPONENT);
         BigInteger nanos = BigInteger.valueOf(delta.toNanos())
                 .multiply(BigInteger.valueOf(factor))
                 .multiply(BigInteger.valueOf(3).pow(power))
                 .shiftRight(power);
-        return Duration.ofNanos(nanos.min(LONGEST_NANOS).longValueExact());
+        return Duration.ofNanos(nanos.min(MAX_TIMEOUT_NANOS).longValueExact());
     }
 }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 
 /** Counts the votes of one view by subject. For each validator and kind, at most two different subjects are kept. */
 final class VoteTally {
-    private static final int SUBJECTS_EACH = 2;
+    private static final int MAX_SUBJECTS_PER_KIND = 2;
 
     private final ValidatorSet set;
     private final TreeMap<Subject, Bucket> buckets = new TreeMap<>();
@@ -38,10 +38,10 @@ final class VoteTally {
         record Certified(Certificate certificate) implements Outcome {}
 
         /** The validator's vote for this subject was counted before. */
-        record Repeated() implements Outcome {}
+        record Duplicate() implements Outcome {}
 
         /** The validator voted for two other subjects of this kind already; the vote is dropped. */
-        record Surplus() implements Outcome {}
+        record OverLimit() implements Outcome {}
     }
 
     private static final class Bucket {
@@ -57,11 +57,11 @@ final class VoteTally {
     Outcome add(Vote vote) {
         Bucket bucket = buckets.get(vote.subject());
         if (bucket != null && bucket.signers.contains(vote.validator())) {
-            return new Outcome.Repeated();
+            return new Outcome.Duplicate();
         }
         // consensus.md, Windows: up to two different subjects for each (validator, round, kind)
         if (!hasRoomFor(vote)) {
-            return new Outcome.Surplus();
+            return new Outcome.OverLimit();
         }
         if (bucket == null) {
             bucket = new Bucket(set.size());
@@ -79,16 +79,16 @@ final class VoteTally {
 
     /** Whether a further subject of this vote's validator and kind would be kept. */
     boolean hasRoomFor(Vote vote) {
-        return subjectsOf(vote.validator(), vote.subject().kind()).size() < SUBJECTS_EACH;
+        return subjectsOf(vote.validator(), vote.subject().kind()).size() < MAX_SUBJECTS_PER_KIND;
     }
 
     /** Evidence of equivocation, if this vote contradicts a held one. */
     Optional<Evidence> evidence(Vote vote) {
-        return against(vote.validator(), vote.subject()).flatMap(earlier -> Evidence.of(earlier, vote));
+        return conflictingVote(vote.validator(), vote.subject()).flatMap(earlier -> Evidence.of(earlier, vote));
     }
 
     /** A held vote of a validator that contradicts {@code subject}. */
-    Optional<Vote> against(ValidatorIndex validator, Subject subject) {
+    Optional<Vote> conflictingVote(ValidatorIndex validator, Subject subject) {
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
             if (entry.getValue().signers.contains(validator) && entry.getKey().contradicts(subject)) {
                 return voteOf(validator, entry.getKey());
@@ -110,7 +110,7 @@ final class VoteTally {
 
     /** The subjects of one kind that a validator voted for. */
     List<Subject> subjectsOf(ValidatorIndex validator, VoteKind kind) {
-        List<Subject> subjects = new ArrayList<>(SUBJECTS_EACH);
+        List<Subject> subjects = new ArrayList<>(MAX_SUBJECTS_PER_KIND);
         for (Map.Entry<Subject, Bucket> entry : buckets.entrySet()) {
             if (entry.getKey().kind() == kind && entry.getValue().signers.contains(validator)) {
                 subjects.add(entry.getKey());

@@ -25,7 +25,7 @@ final class Voter {
         this.tree = tree;
     }
 
-    /** Whether this replica may notarize a proposal in a view, if the proposal is good. */
+    /** Whether this replica may notarize a proposal in a view, if the proposal is valid. */
     static boolean mayNotarize(EpochState epoch, ViewState state) {
         // consensus.md, Notarize
         return epoch.self().isPresent()
@@ -58,106 +58,107 @@ final class Voter {
                 || state.tally().voteOf(leader, Subject.nullify(epoch.round())).isPresent()
                 || (!state.proposalSeen() && activity.isSilent(leader, state.view()))
                 || (!state.sent(VoteKind.NOTARIZE)
-                        && punctuality.isFast(leader, state.view(), epoch.self().orElseThrow()));
+                        && punctuality.hasFastClock(
+                                leader, state.view(), epoch.self().orElseThrow()));
     }
 
-    /** The result of judging a proposal. */
-    sealed interface Judgement {
+    /** The result of validating a proposal. */
+    sealed interface Validation {
         /** The proposal may be notarized. */
-        record Good() implements Judgement {}
+        record Valid() implements Validation {}
 
         /** The block is invalid, whatever may still arrive. */
-        record Invalid(String reason) implements Judgement {}
+        record Invalid(String reason) implements Validation {}
 
         /** A certificate of this view is missing. */
-        record NeedsCertificate(View view) implements Judgement {}
+        record NeedsCertificate(View view) implements Validation {}
 
         /** The block or an ancestor is missing. */
-        record NeedsBlock(BlockId block) implements Judgement {}
+        record NeedsBlock(BlockId block) implements Validation {}
 
         /**
          * The block may be valid, but this replica does not vote for it: it is above the halt height, or this replica
          * is behind.
          */
-        record Unwanted() implements Judgement {}
+        record Abstain() implements Validation {}
 
         /** The block's time is ahead of this replica's clock; check again after the delay. */
-        record Early(Duration delay) implements Judgement {}
+        record Early(Duration delay) implements Validation {}
     }
 
-    Judgement judge(EpochState epoch, Proposal proposal, BlockTime now) {
+    Validation validate(EpochState epoch, Proposal proposal, BlockTime now) {
         // consensus.md, Notarize
         View view = proposal.round().view();
         View parentView = proposal.vote().subject().parentView();
         Block block = proposal.block();
         if (parentView.isBefore(epoch.finalized())) {
-            return new Judgement.Invalid(
+            return new Validation.Invalid(
                     "its parent view " + parentView + " is below the finalized view " + epoch.finalized());
         }
         Optional<BlockId> certified = epoch.certifiedBlock(parentView);
         if (certified.isEmpty()) {
-            return new Judgement.NeedsCertificate(parentView);
+            return new Validation.NeedsCertificate(parentView);
         }
         Optional<View> gap = epoch.missingNullification(parentView, view);
         if (gap.isPresent()) {
-            return new Judgement.NeedsCertificate(gap.get());
+            return new Validation.NeedsCertificate(gap.get());
         }
         if (config.isAboveHalt(block.height())) {
-            return new Judgement.Unwanted();
+            return new Validation.Abstain();
         }
         if (certified.get().equals(block.id())) {
-            return again(epoch, block);
+            return validateReproposal(epoch, block);
         }
         if (!certified.get().equals(block.header().parent())) {
-            return new Judgement.Invalid("its parent is not the block of view " + parentView);
+            return new Validation.Invalid("its parent is not the block of view " + parentView);
         }
-        return fresh(epoch, proposal, now);
+        return validateNewBlock(epoch, proposal, now);
     }
 
     /** Only an epoch's last block, or the one at the halt height, may be proposed again. See consensus.md, Epochs. */
-    private Judgement again(EpochState epoch, Block block) {
+    private Validation validateReproposal(EpochState epoch, Block block) {
         if (!epoch.isLast(block.header()) && !config.hasReachedHalt(block.height())) {
-            return new Judgement.Invalid("it is proposed again but is not the last of its epoch");
+            return new Validation.Invalid("it is proposed again but is not the last of its epoch");
         }
-        return executed(epoch, block);
+        return validateExecution(epoch, block);
     }
 
-    private Judgement fresh(EpochState epoch, Proposal proposal, BlockTime now) {
+    private Validation validateNewBlock(EpochState epoch, Proposal proposal, BlockTime now) {
         BlockHeader header = proposal.block().header();
         if (!header.proposer().equals(epoch.leader(proposal.round().view()))) {
-            return new Judgement.Invalid("it names proposer " + header.proposer() + ", who does not lead its view");
+            return new Validation.Invalid("it names proposer " + header.proposer() + ", who does not lead its view");
         }
         Optional<Block> parent = tree.get(header.parent());
         if (parent.isEmpty()) {
-            return new Judgement.NeedsBlock(header.parent());
+            return new Validation.NeedsBlock(header.parent());
         }
         // consensus.md, Blocks and execution: later than its parent and more than 2 s ahead of the clock
         BlockTime latest = now.plus(ConsensusConfig.CLOCK_TOLERANCE);
         if (header.time().isAfter(parent.get().header().time()) && header.time().isAfter(latest)) {
             long ahead = Math.min(
                     header.time().millis() - latest.millis(), config.delta().toMillis());
-            return new Judgement.Early(Duration.ofMillis(Math.max(1, ahead)));
+            return new Validation.Early(Duration.ofMillis(Math.max(1, ahead)));
         }
-        return executed(epoch, proposal.block());
+        return validateExecution(epoch, proposal.block());
     }
 
-    private Judgement executed(EpochState epoch, Block block) {
+    private Validation validateExecution(EpochState epoch, Block block) {
         if (block.id().equals(tree.head().id())) {
-            return new Judgement.Good();
+            return new Validation.Valid();
         }
         if (!tree.holds(block.id())) {
-            return new Judgement.NeedsBlock(block.id());
+            return new Validation.NeedsBlock(block.id());
         }
         if (tree.lacksFinalization(block.id())) {
-            return new Judgement.Unwanted();
+            return new Validation.Abstain();
         }
         BlockTree.Result result = tree.execute(block.id(), new BlockRules(config, epoch));
         if (result instanceof BlockTree.Result.Missing missing) {
-            return new Judgement.NeedsBlock(missing.block());
+            return new Validation.NeedsBlock(missing.block());
         }
         if (result instanceof BlockTree.Result.Invalid invalid) {
-            return new Judgement.Invalid(invalid.reason());
+            return new Validation.Invalid(invalid.reason());
         }
-        return new Judgement.Good();
+        return new Validation.Valid();
     }
 }

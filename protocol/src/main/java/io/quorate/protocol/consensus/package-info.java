@@ -12,7 +12,7 @@
  *        |    \--- Proposer, Voter, Finalizer                the rules, one class each
  *        |    \--- Pacemaker, ActivityTracker                timeouts, and which leaders are skipped
  *        v
- *   Effects: cast, propose, hold, store, want, arm, commit
+ *   Effects: cast, propose, store, request, arm, commit
  * </pre>
  *
  * <p>The effects are a function of the inputs so far. Votes leave only through {@link

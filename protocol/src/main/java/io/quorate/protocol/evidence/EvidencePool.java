@@ -21,17 +21,17 @@ import java.util.function.Predicate;
  * Holds verified evidence of offences that are not recorded on chain yet. For each {@link Offence}, the first evidence
  * that was received is kept.
  *
- * <p>Limits: {@link #SHARE} invalid proposals for each validator and epoch, {@link #SHARE} collusions for each epoch,
- * and {@link #LIMIT} in all. When the pool is full, an equivocation replaces the newest invalid proposal, and a
+ * <p>Limits: {@link #QUOTA} invalid proposals for each validator and epoch, {@link #QUOTA} collusions for each epoch,
+ * and {@link #CAPACITY} in all. When the pool is full, an equivocation replaces the newest invalid proposal, and a
  * collusion the newest evidence that is not a collusion; anything else is refused. The replica that found an invalid
  * proposal adds it again later: see consensus.md, Evidence. Not thread-safe.
  */
 public final class EvidencePool {
     /** Maximum number of pieces of evidence. */
-    public static final int LIMIT = 1_024;
+    public static final int CAPACITY = 1_024;
 
     /** Maximum number of invalid proposals per validator and epoch, and of collusions per epoch: they are large. */
-    public static final int SHARE = 4;
+    public static final int QUOTA = 4;
 
     /** Ticks between the turns of two replicas to submit the same evidence: 2 s. */
     static final int TURN_TICKS = 8;
@@ -40,12 +40,12 @@ public final class EvidencePool {
     static final int TURNS = 16;
 
     /** Ticks after which evidence is submitted again if it is not on chain: 75 s. */
-    static final int AGAIN_TICKS = 300;
+    static final int RESUBMIT_TICKS = 300;
 
     /**
      * Maximum number of submissions in one tick: each may be a transaction of maximum size, which is sent to all peers.
      */
-    static final int AT_ONCE = 16;
+    static final int MAX_SUBMISSIONS_PER_TICK = 16;
 
     /** All evidence, by the offences that it proves. */
     private final Map<List<Offence>, Entry> entries = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ public final class EvidencePool {
     private static final class Entry {
         private final Evidence evidence;
         /** Decides which validator submits first. It is derived from the evidence, so that the cost is shared. */
-        private final int draw;
+        private final int turnOffset;
 
         /** The connected peers that have sent evidence of the same offences. */
         private final Set<PeerId> holders = new TreeSet<>();
@@ -69,7 +69,7 @@ public final class EvidencePool {
         Entry(Evidence evidence) {
             this.evidence = evidence;
             byte[] hash = hash(evidence).toBytes();
-            this.draw = Byte.toUnsignedInt(hash[0]) << 8 | Byte.toUnsignedInt(hash[1]);
+            this.turnOffset = Byte.toUnsignedInt(hash[0]) << 8 | Byte.toUnsignedInt(hash[1]);
         }
     }
 
@@ -79,9 +79,9 @@ public final class EvidencePool {
         if (offences.stream().allMatch(this::contains) || !hasRoom(evidence)) {
             return false;
         }
-        if (entries.size() >= LIMIT) {
+        if (entries.size() >= CAPACITY) {
             victim(evidence.misbehaviour()).ifPresent(entries::remove);
-            countProven();
+            reindexOffences();
         }
         entries.put(offences, new Entry(evidence));
         proven.addAll(offences);
@@ -89,21 +89,21 @@ public final class EvidencePool {
     }
 
     public boolean hasRoom(Evidence evidence) {
-        Offence newcomer = Offence.of(evidence).get(0);
+        Offence incoming = Offence.of(evidence).get(0);
         if (evidence.misbehaviour() != Misbehaviour.EQUIVOCATION
                 && entries.keySet().stream()
-                                .filter(held -> newcomer.isOfSameKind(held.get(0)))
+                                .filter(held -> incoming.isOfSameKind(held.get(0)))
                                 .count()
-                        >= SHARE) {
+                        >= QUOTA) {
             return false;
         }
-        return entries.size() < LIMIT || victim(evidence.misbehaviour()).isPresent();
+        return entries.size() < CAPACITY || victim(evidence.misbehaviour()).isPresent();
     }
 
-    /** The evidence that is evicted for a newcomer when the pool is full. */
-    private Optional<List<Offence>> victim(Misbehaviour newcomer) {
+    /** The evidence that is evicted for new evidence when the pool is full. */
+    private Optional<List<Offence>> victim(Misbehaviour incoming) {
         return entries.keySet().stream()
-                .filter(held -> switch (newcomer) {
+                .filter(held -> switch (incoming) {
                     case INVALID_PROPOSAL -> false;
                     case EQUIVOCATION -> held.get(0).misbehaviour() == Misbehaviour.INVALID_PROPOSAL;
                     case COLLUSION -> held.get(0).misbehaviour() != Misbehaviour.COLLUSION;
@@ -111,7 +111,7 @@ public final class EvidencePool {
                 .reduce((older, newer) -> newer);
     }
 
-    private void countProven() {
+    private void reindexOffences() {
         proven.clear();
         entries.keySet().forEach(proven::addAll);
     }
@@ -141,7 +141,7 @@ public final class EvidencePool {
     /** Removes the evidence that is useless. */
     public void drop(Predicate<Evidence> useless) {
         if (entries.values().removeIf(entry -> useless.test(entry.evidence))) {
-            countProven();
+            reindexOffences();
         }
     }
 
@@ -176,8 +176,8 @@ public final class EvidencePool {
     public List<Evidence> due(Optional<ValidatorIndex> self, int setSize) {
         List<Evidence> due = new ArrayList<>();
         for (Entry entry : entries.values()) {
-            int from = entry.submittedAt.map(at -> at + AGAIN_TICKS).orElse(TURN_TICKS * turn(entry, self, setSize));
-            if (entry.waited >= from && due.size() < AT_ONCE) {
+            int from = entry.submittedAt.map(at -> at + RESUBMIT_TICKS).orElse(TURN_TICKS * turn(entry, self, setSize));
+            if (entry.waited >= from && due.size() < MAX_SUBMISSIONS_PER_TICK) {
                 due.add(entry.evidence);
                 entry.submittedAt = Optional.of(entry.waited);
             }
@@ -187,7 +187,7 @@ public final class EvidencePool {
     }
 
     private static int turn(Entry entry, Optional<ValidatorIndex> self, int setSize) {
-        return self.map(index -> Math.min(TURNS, Math.floorMod(index.number() - entry.draw, setSize)))
+        return self.map(index -> Math.min(TURNS, Math.floorMod(index.number() - entry.turnOffset, setSize)))
                 .orElse(TURNS);
     }
 

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  * <p>Not thread-safe. Reads round by round, with one page of certificates per node in memory.
  */
 public final class Forensics {
-    private static final int PAGE = 256;
+    private static final int PAGE_SIZE = 256;
     /** Maximum number of epochs that are searched for a height at which two nodes both hold a block. */
-    private static final int EPOCHS = 100_000;
+    private static final int MAX_EPOCHS = 100_000;
 
     private final List<Witness> nodes;
     private final ValidatorSet first;
@@ -73,7 +73,7 @@ public final class Forensics {
         }
 
         /** Whether the guilty validators of some epoch hold at least a third of its power. */
-        public boolean namesAThird() {
+        public boolean implicatesOneThird() {
             Map<Epoch, VotingPower> named = new TreeMap<>();
             for (Finding finding : findings) {
                 VotingPower sum = named.merge(finding.evidence().round().epoch(), finding.power(), VotingPower::plus);
@@ -179,7 +179,7 @@ public final class Forensics {
         Epoch epoch = Epoch.ZERO.next();
         long height = start(one, epoch);
         // Heights must increase, and the number of epochs is limited, since a malicious node may report anything.
-        while (height <= top && height > highest && epoch.number() < EPOCHS) {
+        while (height <= top && height > highest && epoch.number() < MAX_EPOCHS) {
             highest = height;
             epoch = epoch.next();
             height = start(one, epoch);
@@ -227,7 +227,7 @@ public final class Forensics {
         Reader(Witness node, Function<Epoch, Optional<ValidatorSet>> sets) {
             this.node = node;
             this.sets = sets;
-            this.page = node.certificates(Round.GENESIS, PAGE);
+            this.page = node.certificates(Round.GENESIS, PAGE_SIZE);
         }
 
         Optional<Round> round() {
@@ -241,7 +241,7 @@ public final class Forensics {
                 taken.add(page.get(next++));
                 if (next == page.size()) {
                     // The next page begins with the same round again, in case that it has more certificates.
-                    page = node.certificates(round, PAGE).stream()
+                    page = node.certificates(round, PAGE_SIZE).stream()
                             .filter(certificate -> !taken.contains(certificate))
                             .toList();
                     next = 0;
@@ -266,7 +266,7 @@ public final class Forensics {
     private void compareRounds() {
         List<Reader> readers =
                 nodes.stream().map(node -> new Reader(node, sets(node))).toList();
-        Optional<Round> round = least(readers);
+        Optional<Round> round = lowestRound(readers);
         while (round.isPresent()) {
             List<Held> held = new ArrayList<>();
             for (Reader reader : readers) {
@@ -278,11 +278,11 @@ public final class Forensics {
                 }
             }
             compare(held);
-            round = least(readers);
+            round = lowestRound(readers);
         }
     }
 
-    private static Optional<Round> least(Collection<Reader> readers) {
+    private static Optional<Round> lowestRound(Collection<Reader> readers) {
         return readers.stream().flatMap(reader -> reader.round().stream()).min(Round::compareTo);
     }
 
@@ -299,14 +299,14 @@ public final class Forensics {
     }
 
     private void find(Evidence evidence, ValidatorSet set) {
-        List<Validator> news = evidence.accused().stream()
+        List<Validator> newlyAccused = evidence.accused().stream()
                 .filter(index -> index.number() < set.size())
                 .map(set::get)
                 .filter(accused -> !findings.containsKey(accused.key()))
                 .toList();
         EpochSets sets = EpochSets.of(evidence.round().epoch(), set);
-        if (!news.isEmpty() && verifier.evidence(evidence, sets) instanceof Verdict.Accepted<?>) {
-            news.forEach(accused ->
+        if (!newlyAccused.isEmpty() && verifier.evidence(evidence, sets) instanceof Verdict.Accepted<?>) {
+            newlyAccused.forEach(accused ->
                     findings.put(accused.key(), new Finding(accused.key(), evidence, accused.power(), set.total())));
         }
     }

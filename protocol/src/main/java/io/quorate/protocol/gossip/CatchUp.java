@@ -33,10 +33,13 @@ import java.util.function.Predicate;
  */
 public final class CatchUp {
     /** Number of blocks in a request. */
-    private static final int RANGE = 64;
+    private static final int MAX_RANGE_BLOCKS = 64;
 
-    /** Maximum size of the certificates in one answer. With the blocks they must fit into a peer's queue for a stranger. */
-    private static final int CERTIFICATES_BYTES = 1280 * 1024;
+    /**
+     * Maximum size of the certificates in one answer. With the blocks they must fit into the send queue of an untrusted
+     * peer.
+     */
+    private static final int MAX_CERTIFICATE_BYTES = 1280 * 1024;
 
     /** The fixed cost of reading, decoding and encoding a block, expressed in bytes. */
     private static final int BLOCK_COST_BYTES = 4 * 1024;
@@ -45,21 +48,21 @@ public final class CatchUp {
     private static final int TIMEOUT_TICKS = 4;
 
     /** Number of ticks after which a stranger gives way to a validator, however well it serves. */
-    private static final int STRANGER_TICKS = 4 * TIMEOUT_TICKS;
+    private static final int UNTRUSTED_TURN_TICKS = 4 * TIMEOUT_TICKS;
 
-    /** A peer gets one more tick for each so many blocks, and for each so many bytes of bodies, that it sent. */
-    private static final int BLOCKS_A_TICK = 16;
+    /** The minimum download rate: a request's timeout grows by one tick per this many blocks or body bytes received. */
+    private static final int MIN_BLOCKS_PER_TICK = 16;
 
-    private static final int BYTES_A_TICK = 64 * 1024;
+    private static final int MIN_BYTES_PER_TICK = 64 * 1024;
 
     /** Maximum distance of requested blocks from the head. */
-    private static final int MAX_AHEAD = 4 * RANGE;
+    private static final int MAX_AHEAD = 4 * MAX_RANGE_BLOCKS;
 
     /** Maximum memory of waiting blocks. Further blocks are dropped, and fetched by id once they are proven. */
-    public static final long WAITING_BYTES = 32L << 20;
+    public static final long MAX_WAITING_BYTES = 32L << 20;
 
     /** Maximum number of unproven claims that are remembered; the oldest is dropped. */
-    private static final int CLAIMS = 64;
+    private static final int MAX_CLAIMS = 64;
 
     private final Peers peers;
     private final Network network;
@@ -91,7 +94,7 @@ public final class CatchUp {
         private final PeerId peer;
         private final Height from;
         private final int count;
-        private final BitSet delivered = new BitSet(RANGE);
+        private final BitSet delivered = new BitSet(MAX_RANGE_BLOCKS);
         private long bytes;
         private int ticks;
 
@@ -119,7 +122,7 @@ public final class CatchUp {
          * Whether the answer takes too long for its size, so that a peer cannot stall this replica with single blocks.
          */
         boolean isOverdue() {
-            return ticks > TIMEOUT_TICKS + delivered.cardinality() / BLOCKS_A_TICK + bytes / BYTES_A_TICK;
+            return ticks > TIMEOUT_TICKS + delivered.cardinality() / MIN_BLOCKS_PER_TICK + bytes / MIN_BYTES_PER_TICK;
         }
 
         /** The height after the highest received block. */
@@ -154,7 +157,7 @@ public final class CatchUp {
                 .or(() -> request.filter(current -> proven)
                         .map(current ->
                                 lower(current.from.plus(current.count - 1), peers.finalizedHeight(current.peer))))
-                .map(this::wanted)
+                .map(this::capAtHalt)
                 .filter(credible -> isBehind(head, credible));
     }
 
@@ -167,8 +170,8 @@ public final class CatchUp {
         return one.isBefore(other) ? one : other;
     }
 
-    private Height wanted(Height told) {
-        return haltHeight.map(halt -> lower(halt, told)).orElse(told);
+    private Height capAtHalt(Height reported) {
+        return haltHeight.map(halt -> lower(halt, reported)).orElse(reported);
     }
 
     private static boolean isBehind(Height head, Height other) {
@@ -177,7 +180,7 @@ public final class CatchUp {
 
     /** Called each tick: requests blocks if a peer is ahead, and changes to another peer if there is no progress. */
     public void onTick(Height head, ValidatorSet set) {
-        judge(head);
+        checkClaims(head);
         best = peers.all().stream()
                 .map(peers::finalizedHeight)
                 .max(Height::compareTo)
@@ -195,23 +198,23 @@ public final class CatchUp {
         request.ifPresent(current -> current.ticks++);
         turnTicks++;
         if (request.filter(current -> peers.has(current.peer) && !current.isOverdue())
-                        .filter(current -> !hasHadItsTurn(current.peer, head, set))
+                        .filter(current -> !isTurnOver(current.peer, head, set))
                         .isEmpty()
                 || idleTicks >= TIMEOUT_TICKS) {
-            askAnother(head, set);
+            switchPeer(head, set);
         }
     }
 
-    /** A stranger could stay just in time for ever, and slower than the chain. */
-    private boolean hasHadItsTurn(PeerId peer, Height head, ValidatorSet set) {
-        return turnTicks >= STRANGER_TICKS
+    /** A stranger could meet every deadline and still serve blocks more slowly than the chain grows. */
+    private boolean isTurnOver(PeerId peer, Height head, ValidatorSet set) {
+        return turnTicks >= UNTRUSTED_TURN_TICKS
                 && peers.validator(peer, set).isEmpty()
                 && peers.all().stream()
                         .anyMatch(other -> peers.validator(other, set).isPresent()
                                 && peers.finalizedHeight(other).isAfter(head));
     }
 
-    private void askAnother(Height head, ValidatorSet set) {
+    private void switchPeer(Height head, ValidatorSet set) {
         List<PeerId> ahead = new ArrayList<>(peers.all());
         ahead.removeIf(peer -> !peers.finalizedHeight(peer).isAfter(head));
         if (ahead.isEmpty()) {
@@ -232,12 +235,12 @@ public final class CatchUp {
         } else {
             asked = Optional.of(next);
         }
-        ask(next, head.next(), range(set));
+        sendRequest(next, head.next(), range(set));
     }
 
     /** How many blocks to ask for. */
     private static int range(ValidatorSet set) {
-        return Math.max(1, Math.min(RANGE, CERTIFICATES_BYTES / set.maxSignatureBytes()));
+        return Math.max(1, Math.min(MAX_RANGE_BLOCKS, MAX_CERTIFICATE_BYTES / set.maxSignatureBytes()));
     }
 
     private static PeerId after(Optional<PeerId> last, List<PeerId> candidates) {
@@ -247,7 +250,7 @@ public final class CatchUp {
                 .orElse(candidates.get(0));
     }
 
-    private void ask(PeerId peer, Height from, int count) {
+    private void sendRequest(PeerId peer, Height from, int count) {
         request = Optional.of(new Request(peer, from, count));
         network.send(peer, new Message.RangeRequest(from, count));
     }
@@ -270,7 +273,7 @@ public final class CatchUp {
             current.deliver(block);
             Height next = current.next();
             if (current.isServed() && next.number() - head.number() <= MAX_AHEAD && !next.isAfter(best)) {
-                ask(current.peer, next, current.count);
+                sendRequest(current.peer, next, current.count);
             }
         });
     }
@@ -279,8 +282,8 @@ public final class CatchUp {
     public void keep(Verified<CheckedBlock> expected, Block head) {
         Block block = expected.value().block();
         if (!expected.value().isGood() || contradicts(block, head)) {
-            request.ifPresent(current -> penalizeFalseBlock(current.peer, block.height()));
-        } else if (waitingBytes + footprint(block) <= WAITING_BYTES) {
+            request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
+        } else if (waitingBytes + footprint(block) <= MAX_WAITING_BYTES) {
             waiting.put(block.height(), expected);
             waitingBytes += footprint(block);
         }
@@ -336,7 +339,7 @@ public final class CatchUp {
         if (!waiting.isEmpty()) {
             Block highest = waiting.lastEntry().getValue().value().block();
             request.ifPresent(current -> claims.addLast(new Claim(current.peer, highest.height(), highest.id())));
-            if (claims.size() > CLAIMS) {
+            if (claims.size() > MAX_CLAIMS) {
                 claims.removeFirst();
             }
             waiting.clear();
@@ -345,13 +348,13 @@ public final class CatchUp {
     }
 
     /** Compares the blocks that peers sent with those that became final. */
-    private void judge(Height head) {
+    private void checkClaims(Height head) {
         for (Iterator<Claim> i = claims.iterator(); i.hasNext(); ) {
             Claim claim = i.next();
             if (!claim.height().isAfter(head)) {
                 i.remove();
                 if (!isFinal(claim.height(), claim.block())) {
-                    penalizeFalseBlock(claim.peer(), claim.height());
+                    penalizeForgedBlock(claim.peer(), claim.height());
                 }
             }
         }
@@ -359,7 +362,7 @@ public final class CatchUp {
             Block block = waiting.pollFirstEntry().getValue().value().block();
             waitingBytes -= footprint(block);
             if (!isFinal(block.height(), block.id())) {
-                request.ifPresent(current -> penalizeFalseBlock(current.peer, block.height()));
+                request.ifPresent(current -> penalizeForgedBlock(current.peer, block.height()));
             }
         }
     }
@@ -370,9 +373,8 @@ public final class CatchUp {
                 .isEmpty();
     }
 
-    private void penalizeFalseBlock(PeerId peer, Height height) {
-        network.penalize(
-                peer, PeerFault.INVALID_BLOCK, "it served a made-up block as the final one of height " + height);
+    private void penalizeForgedBlock(PeerId peer, Height height) {
+        network.penalize(peer, PeerFault.INVALID_BLOCK, "it served a forged block for finalized height " + height);
         if (request.filter(current -> current.peer.equals(peer)).isPresent()) {
             request = Optional.empty();
             waiting.clear();
@@ -385,10 +387,10 @@ public final class CatchUp {
         int bytes = 0;
         long cost = 0;
         int certificates = 0;
-        for (int i = 0; i < Math.min(asked.count(), RANGE) && bytes < Message.RangeRequest.MAX_BYTES; i++) {
+        for (int i = 0; i < Math.min(asked.count(), MAX_RANGE_BLOCKS) && bytes < Message.RangeRequest.MAX_BYTES; i++) {
             Height height = asked.from().plus(i);
             Optional<Block> block = BlockStore.ifReadable(() -> store.block(height));
-            if (block.isEmpty() || certificates >= CERTIFICATES_BYTES) {
+            if (block.isEmpty() || certificates >= MAX_CERTIFICATE_BYTES) {
                 break;
             }
             // The first block needs a proof, however many blocks from it on have no finalization of their own.

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
  * for it again.
  */
 public final class Fetcher {
-    private static final int LIMIT = 256;
-    private static final int ATTEMPTS = 40;
+    private static final int MAX_PENDING = 256;
+    private static final int MAX_ATTEMPTS = 40;
 
     private final Peers peers;
     private final Predicate<PeerId> isValidator;
@@ -35,18 +35,18 @@ public final class Fetcher {
     private final Timers timers;
     private final Duration grace;
     private final Duration interval;
-    private final Map<Want, Attempts> wants = new LinkedHashMap<>();
+    private final Map<Item, Attempts> pending = new LinkedHashMap<>();
     private boolean armed;
 
-    private sealed interface Want {
-        record Certificates(Round round) implements Want {}
+    private sealed interface Item {
+        record Certificates(Round round) implements Item {}
 
-        record Body(BlockId block) implements Want {}
+        record Body(BlockId block) implements Item {}
     }
 
     private static final class Attempts {
         private final Optional<PeerId> first;
-        private int made;
+        private int count;
         /** Whether the last request was sent between two timers, so that the next timer must not repeat it yet. */
         private boolean early;
 
@@ -72,36 +72,36 @@ public final class Fetcher {
     }
 
     /** Requests the certificates of a round, first from {@code likely} if given. */
-    public void wantCertificates(Round round, Optional<PeerId> likely) {
-        Want want = new Want.Certificates(round);
-        if (add(want, likely)) {
-            ask(want);
+    public void requestCertificates(Round round, Optional<PeerId> likely) {
+        Item item = new Item.Certificates(round);
+        if (add(item, likely)) {
+            sendRequest(item);
             arm(interval);
         }
     }
 
     /** Requests a block after the delay, first from {@code likely} if given. */
-    public void wantBlock(BlockId block, Optional<PeerId> likely) {
-        if (add(new Want.Body(block), likely)) {
+    public void requestBlock(BlockId block, Optional<PeerId> likely) {
+        if (add(new Item.Body(block), likely)) {
             arm(grace);
         }
     }
 
-    private boolean add(Want want, Optional<PeerId> likely) {
-        if (wants.containsKey(want)) {
+    private boolean add(Item item, Optional<PeerId> likely) {
+        if (pending.containsKey(item)) {
             return false;
         }
-        if (wants.size() >= LIMIT) {
-            wants.remove(mostAsked());
+        if (pending.size() >= MAX_PENDING) {
+            pending.remove(mostRetried());
         }
-        wants.put(want, new Attempts(likely));
+        pending.put(item, new Attempts(likely));
         return true;
     }
 
-    private Want mostAsked() {
-        Map.Entry<Want, Attempts> most = wants.entrySet().iterator().next();
-        for (Map.Entry<Want, Attempts> entry : wants.entrySet()) {
-            if (entry.getValue().made > most.getValue().made) {
+    private Item mostRetried() {
+        Map.Entry<Item, Attempts> most = pending.entrySet().iterator().next();
+        for (Map.Entry<Item, Attempts> entry : pending.entrySet()) {
+            if (entry.getValue().count > most.getValue().count) {
                 most = entry;
             }
         }
@@ -117,79 +117,79 @@ public final class Fetcher {
 
     /** Whether a block is still missing; blocks that nobody needs are not accepted. */
     public boolean expects(BlockId block) {
-        return wants.containsKey(new Want.Body(block));
+        return pending.containsKey(new Item.Body(block));
     }
 
     /** Called when a certificate of a round was received. If another one is needed, the caller asks again. */
     public void obtained(Round round) {
-        wants.remove(new Want.Certificates(round));
+        pending.remove(new Item.Certificates(round));
     }
 
     /** Called when a block was received. If its parent is missing too, that is requested at once. */
     public void obtained(BlockId block, BlockId parent) {
-        Attempts attempts = wants.remove(new Want.Body(block));
-        Want below = new Want.Body(parent);
-        Attempts next = wants.get(below);
-        if (attempts != null && attempts.made > 0 && next != null && next.made == 0) {
-            ask(below);
+        Attempts attempts = pending.remove(new Item.Body(block));
+        Item below = new Item.Body(parent);
+        Attempts next = pending.get(below);
+        if (attempts != null && attempts.count > 0 && next != null && next.count == 0) {
+            sendRequest(below);
             next.early = true;
         }
     }
 
     /** Stops requesting certificates of rounds before {@code round}, which are decided. */
     public void forgetUpTo(Round round) {
-        wants.keySet()
+        pending.keySet()
                 .removeIf(
-                        want -> want instanceof Want.Certificates certificates && round.isAfter(certificates.round()));
+                        item -> item instanceof Item.Certificates certificates && round.isAfter(certificates.round()));
     }
 
     /** Called when the timer fires; requests everything that is still missing, from other peers. */
     public void onTimer() {
         armed = false;
-        for (Iterator<Map.Entry<Want, Attempts>> i = wants.entrySet().iterator(); i.hasNext(); ) {
-            Map.Entry<Want, Attempts> entry = i.next();
-            if (entry.getValue().made >= ATTEMPTS) {
+        for (Iterator<Map.Entry<Item, Attempts>> i = pending.entrySet().iterator(); i.hasNext(); ) {
+            Map.Entry<Item, Attempts> entry = i.next();
+            if (entry.getValue().count >= MAX_ATTEMPTS) {
                 i.remove();
             } else if (entry.getValue().early) {
                 entry.getValue().early = false;
             } else {
-                ask(entry.getKey());
+                sendRequest(entry.getKey());
             }
         }
-        if (!wants.isEmpty()) {
+        if (!pending.isEmpty()) {
             arm(interval);
         }
     }
 
-    private void ask(Want want) {
-        Attempts attempts = wants.get(want);
+    private void sendRequest(Item item) {
+        Attempts attempts = pending.get(item);
         if (attempts == null) {
             return;
         }
-        Message request = want instanceof Want.Certificates certificates
+        Message request = item instanceof Item.Certificates certificates
                 ? new Message.VoteRequest(certificates.round())
-                : new Message.BlockRequest(((Want.Body) want).block());
-        choose(want, attempts).ifPresent(peer -> network.send(peer, request));
-        attempts.made++;
+                : new Message.BlockRequest(((Item.Body) item).block());
+        choose(item, attempts).ifPresent(peer -> network.send(peer, request));
+        attempts.count++;
     }
 
-    private Optional<PeerId> choose(Want want, Attempts attempts) {
-        if (attempts.made == 0 && attempts.first.filter(peers::has).isPresent()) {
+    private Optional<PeerId> choose(Item item, Attempts attempts) {
+        if (attempts.count == 0 && attempts.first.filter(peers::has).isPresent()) {
             return attempts.first;
         }
         List<PeerId> all =
-                want instanceof Want.Certificates certificates ? peers.likelyToHold(certificates.round()) : peers.all();
+                item instanceof Item.Certificates certificates ? peers.likelyToHold(certificates.round()) : peers.all();
         List<PeerId> validators = all.stream().filter(isValidator).toList();
-        List<PeerId> strangers = all.stream().filter(isValidator.negate()).toList();
-        int later = attempts.made - validators.size();
-        if (later < 0 || validators.isEmpty() || strangers.isEmpty()) {
-            return inTurn(validators.isEmpty() ? strangers : validators, attempts.made);
+        List<PeerId> untrusted = all.stream().filter(isValidator.negate()).toList();
+        int later = attempts.count - validators.size();
+        if (later < 0 || validators.isEmpty() || untrusted.isEmpty()) {
+            return roundRobin(validators.isEmpty() ? untrusted : validators, attempts.count);
         }
         // Validators come first, and then get every second attempt. Strangers could use up all attempts.
-        return inTurn(later % 2 == 0 ? strangers : validators, later / 2);
+        return roundRobin(later % 2 == 0 ? untrusted : validators, later / 2);
     }
 
-    private static Optional<PeerId> inTurn(List<PeerId> peers, int turn) {
+    private static Optional<PeerId> roundRobin(List<PeerId> peers, int turn) {
         return peers.isEmpty() ? Optional.empty() : Optional.of(peers.get(turn % peers.size()));
     }
 }

@@ -26,10 +26,10 @@ import java.util.TreeSet;
  */
 public final class HistoryRelay {
     /**
-     * Maximum number of peers to which responses are sent back. It is more than a node has slots for strangers, who could
-     * else bring each request first and keep the responses.
+     * Maximum number of peers to which responses are sent back. It is more than a node has slots for strangers, which
+     * could otherwise deliver each request first and withhold the responses.
      */
-    private static final int ROUTES = 128;
+    private static final int MAX_ROUTES = 128;
 
     /**
      * After 10 s, a request that seems older than the last one is accepted: its validator's clock may have been set
@@ -70,7 +70,7 @@ public final class HistoryRelay {
         PendingRequest known = requests.get(query.validator());
         boolean byAuthor = peers.validator(from, set).equals(author);
         if (known != null && known.query.equals(query)) {
-            boolean needsRoute = known.routes.size() < ROUTES
+            boolean needsRoute = known.routes.size() < MAX_ROUTES
                     && peers.allOf(author.get(), set).isEmpty();
             return (byAuthor || needsRoute) && known.routes.add(from);
         }

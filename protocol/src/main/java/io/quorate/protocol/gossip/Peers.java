@@ -26,7 +26,7 @@ import java.util.TreeMap;
 /** The connected peers, with their last status and the certificates that each is known to hold. */
 public final class Peers {
     /** Number of certificates that are remembered for each peer; the oldest is dropped. */
-    private static final int SHOWN = 64;
+    private static final int MAX_KNOWN_CERTIFICATES = 64;
 
     private final TreeMap<PeerId, Peer> peers = new TreeMap<>();
     /** For each epoch, the number of peers that report a connection to all of its validators. */
@@ -37,7 +37,7 @@ public final class Peers {
 
     private static final class Peer {
         private final Optional<PublicKey> validator;
-        private final Deque<Subject> shown = new ArrayDeque<>();
+        private final Deque<Subject> knownCertificates = new ArrayDeque<>();
         private Optional<Status> status = Optional.empty();
         private Round highest = Round.GENESIS;
         private Optional<ValidatorSet> indexedBy = Optional.empty();
@@ -145,12 +145,12 @@ public final class Peers {
     }
 
     /** Records that a peer holds a certificate: it sent it, or cast a vote that requires it. */
-    public void recordShown(PeerId id, Subject certificate) {
+    public void recordHasCertificate(PeerId id, Subject certificate) {
         Peer peer = peers.get(id);
         if (peer != null) {
-            peer.shown.addLast(certificate);
-            if (peer.shown.size() > SHOWN) {
-                peer.shown.removeFirst();
+            peer.knownCertificates.addLast(certificate);
+            if (peer.knownCertificates.size() > MAX_KNOWN_CERTIFICATES) {
+                peer.knownCertificates.removeFirst();
             }
         }
     }
@@ -161,7 +161,7 @@ public final class Peers {
         if (peer != null) {
             raise(peer, subject.round());
             if (subject.kind() == VoteKind.FINALIZE) {
-                recordShown(id, subject.as(VoteKind.NOTARIZE));
+                recordHasCertificate(id, subject.as(VoteKind.NOTARIZE));
             }
         }
     }
@@ -215,7 +215,7 @@ public final class Peers {
         return peer.status
                         .filter(status -> showsCertificate(status, certificate))
                         .isPresent()
-                || peer.shown.contains(certificate.subject());
+                || peer.knownCertificates.contains(certificate.subject());
     }
 
     private static boolean showsCertificate(Status status, Certificate certificate) {

@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  * make up for that.
  */
 public final class Relay {
-    private static final int LIMIT = 1_024;
+    private static final int CAPACITY = 1_024;
 
     /** Timer ticks until an entry is due. A tick is half of the delay, and the first one may be partial. */
     private static final int DUE_TICKS = 3;
@@ -66,7 +66,7 @@ public final class Relay {
     }
 
     private void enqueue(Entry entry) {
-        if (waiting.size() >= LIMIT) {
+        if (waiting.size() >= CAPACITY) {
             waiting.removeFirst();
         }
         waiting.addLast(entry);
@@ -92,7 +92,7 @@ public final class Relay {
         tick++;
         for (Entry entry = waiting.peekFirst(); entry != null && entry.tick() + DUE_TICKS <= tick; ) {
             waiting.removeFirst();
-            settle(entry, set, newest, voted);
+            forward(entry, set, newest, voted);
             entry = waiting.peekFirst();
         }
         if (!waiting.isEmpty()) {
@@ -100,7 +100,7 @@ public final class Relay {
         }
     }
 
-    private void settle(
+    private void forward(
             Entry entry, ValidatorSet set, Optional<Certificate> newest, BiPredicate<ValidatorIndex, Subject> voted) {
         if (entry instanceof Entry.OfCertificate of) {
             Certificate certificate = of.certificate();

@@ -22,9 +22,9 @@ public final class RequestServer {
     private static final int STATUS_COST_BYTES = 64 * 1024;
 
     /** Cost of evidence that repeats what is known, and of a vote sent against a status. */
-    private static final int REPEAT_COST_BYTES = 32 * 1024;
+    private static final int DUPLICATE_COST_BYTES = 32 * 1024;
 
-    /** The least that a stranger pays for stored blocks. The replica's thread may wait for several reads of the disk. */
+    /** The minimum that a stranger pays for stored blocks. The replica's thread may wait for several reads of the disk. */
     private static final int STORED_COST_BYTES = 64 * 1024;
 
     /** The fixed costs include the signatures of a message up to this length. */
@@ -70,12 +70,12 @@ public final class RequestServer {
      * @param newest the highest finalization held
      */
     public void onStatus(PeerId from, Status status, Optional<Certificate> newest) {
-        if (!mayTake(from, STATUS_COST_BYTES)) {
+        if (!tryCharge(from, STATUS_COST_BYTES)) {
             return;
         }
         // consensus.md, Evidence: votes that contradict those of the peer
-        for (Vote vote : consensus.against(status.dissent())) {
-            chargeRepeated(from);
+        for (Vote vote : consensus.conflictingVotes(status.dissent())) {
+            chargeDuplicate(from);
             network.send(from, new Message.VoteMessage(vote));
         }
         ConsensusState state = consensus.state();
@@ -91,7 +91,7 @@ public final class RequestServer {
 
     /** A peer asks for the certificates of a round, or else for its votes. */
     public void onVoteRequest(PeerId from, Round round) {
-        if (!mayTake(from, REQUEST_COST_BYTES)) {
+        if (!tryCharge(from, REQUEST_COST_BYTES)) {
             return;
         }
         ConsensusState state = consensus.state();
@@ -110,14 +110,14 @@ public final class RequestServer {
 
     /** A peer asks for a block by id. */
     public void onBlockRequest(PeerId from, Message.BlockRequest request) {
-        if (!mayTake(from, REQUEST_COST_BYTES)) {
+        if (!tryCharge(from, REQUEST_COST_BYTES)) {
             return;
         }
         consensus
                 .state()
                 .block(request.block())
                 .or(() -> {
-                    charge(from, leastForStored(from));
+                    charge(from, minStoredBlockCost(from));
                     return BlockStore.ifReadable(() -> store.block(request.block()));
                 })
                 .ifPresent(block -> {
@@ -135,23 +135,23 @@ public final class RequestServer {
 
     /** A peer asks for finalized blocks. */
     public void onRangeRequest(PeerId from, Message.RangeRequest request) {
-        if (mayTake(from, REQUEST_COST_BYTES)) {
-            charge(from, Math.max(leastForStored(from), catchUp.serve(from, request)));
+        if (tryCharge(from, REQUEST_COST_BYTES)) {
+            charge(from, Math.max(minStoredBlockCost(from), catchUp.serve(from, request)));
         }
     }
 
-    private long leastForStored(PeerId peer) {
+    private long minStoredBlockCost(PeerId peer) {
         return isValidator(peer) ? 0 : STORED_COST_BYTES;
     }
 
     /** Whether to look at a message that seems to repeat what is known. If so, it counts against the peer's quota. */
-    public boolean mayRepeat(PeerId from) {
-        return mayTake(from, REPEAT_COST_BYTES);
+    public boolean tryChargeDuplicate(PeerId from) {
+        return tryCharge(from, DUPLICATE_COST_BYTES);
     }
 
     /** Counts a message that repeated what is known against the peer's quota. */
-    public void chargeRepeated(PeerId from) {
-        charge(from, REPEAT_COST_BYTES);
+    public void chargeDuplicate(PeerId from) {
+        charge(from, DUPLICATE_COST_BYTES);
     }
 
     /** Sends a vote or a certificate. */
@@ -170,8 +170,8 @@ public final class RequestServer {
         }
     }
 
-    private boolean mayTake(PeerId from, long bytes) {
-        return quota.take(account(from), isValidator(from), bytes);
+    private boolean tryCharge(PeerId from, long bytes) {
+        return quota.tryCharge(account(from), isValidator(from), bytes);
     }
 
     private void charge(PeerId from, long bytes) {

@@ -13,27 +13,27 @@ import java.util.function.Predicate;
  * is added to the peer's debt, and each tick pays some of it off. Requests of a peer with too much debt are dropped;
  * the peer will ask again.
  *
- * <p>Peer ids cost nothing. So a stranger has a debt of its own only once it has stayed for {@link #NEWCOMER_TICKS};
- * until then it shares one with all newcomers. A stranger that leaves is forgotten. A validator's debt survives a
+ * <p>Peer ids cost nothing. So a stranger has a debt of its own only once it has stayed for {@link #PROBATION_TICKS};
+ * until then it shares one with all new peers. A stranger that leaves is forgotten. A validator's debt survives a
  * disconnect. Not thread-safe.
  */
 public final class ServingQuota {
     /** Maximum debt of a peer at which it is still served, and the amount paid off for each validator per tick. */
-    private static final int SHARE_BYTES = 4 << 20;
+    private static final int PEER_QUOTA_BYTES = 4 << 20;
 
     /**
      * Bytes paid off per tick for all non-validators together. If their total debt exceeds this, only those without any
      * debt are served. The smallest debts are paid first, so that modest peers are served however much others ask for.
      */
-    private static final int STRANGERS_BYTES = 4 << 20;
+    private static final int UNTRUSTED_QUOTA_BYTES = 4 << 20;
 
     /** Five seconds. */
-    static final int NEWCOMER_TICKS = 20;
+    static final int PROBATION_TICKS = 20;
 
     private final Map<PeerId, Account> validators = new TreeMap<>();
-    private final Map<PeerId, Account> strangers = new TreeMap<>();
-    private final Account newcomers = new Account();
-    private long owedByStrangers;
+    private final Map<PeerId, Account> untrusted = new TreeMap<>();
+    private final Account newPeers = new Account();
+    private long untrustedDebt;
 
     private static final class Account {
         private long debt;
@@ -41,9 +41,9 @@ public final class ServingQuota {
     }
 
     /** Whether to serve a peer. If so, {@code bytes} are added to its debt. */
-    public boolean take(PeerId peer, boolean validator, long bytes) {
+    public boolean tryCharge(PeerId peer, boolean validator, long bytes) {
         long before = account(peer, validator).debt;
-        if (before >= SHARE_BYTES || (!validator && before > 0 && owedByStrangers >= STRANGERS_BYTES)) {
+        if (before >= PEER_QUOTA_BYTES || (!validator && before > 0 && untrustedDebt >= UNTRUSTED_QUOTA_BYTES)) {
             return false;
         }
         charge(peer, validator, bytes);
@@ -53,31 +53,31 @@ public final class ServingQuota {
     /** Adds the cost of an answer, which is known only afterwards. */
     public void charge(PeerId peer, boolean validator, long bytes) {
         account(peer, validator).debt += bytes;
-        owedByStrangers += validator ? 0 : bytes;
+        untrustedDebt += validator ? 0 : bytes;
     }
 
     private Account account(PeerId peer, boolean validator) {
-        Account own = (validator ? validators : strangers).computeIfAbsent(peer, first -> new Account());
-        return validator || own.ticks >= NEWCOMER_TICKS ? own : newcomers;
+        Account own = (validator ? validators : untrusted).computeIfAbsent(peer, first -> new Account());
+        return validator || own.ticks >= PROBATION_TICKS ? own : newPeers;
     }
 
     /** Called each tick; pays off debts, and forgets the strangers that are not {@code connected}. */
     public void refill(Predicate<PeerId> connected) {
-        validators.values().forEach(account -> account.debt -= SHARE_BYTES);
+        validators.values().forEach(account -> account.debt -= PEER_QUOTA_BYTES);
         validators.values().removeIf(account -> account.debt <= 0);
-        strangers.keySet().removeIf(connected.negate());
-        List<Account> smallestFirst = new ArrayList<>(strangers.values());
-        smallestFirst.add(newcomers);
+        untrusted.keySet().removeIf(connected.negate());
+        List<Account> smallestFirst = new ArrayList<>(untrusted.values());
+        smallestFirst.add(newPeers);
         smallestFirst.sort(Comparator.comparingLong(account -> account.debt));
-        long left = STRANGERS_BYTES;
+        long left = UNTRUSTED_QUOTA_BYTES;
         int unpaid = smallestFirst.size();
-        owedByStrangers = 0;
+        untrustedDebt = 0;
         for (Account account : smallestFirst) {
             long paid = Math.min(account.debt, left / unpaid--);
             left -= paid;
             account.debt -= paid;
             account.ticks++;
-            owedByStrangers += account.debt;
+            untrustedDebt += account.debt;
         }
     }
 }

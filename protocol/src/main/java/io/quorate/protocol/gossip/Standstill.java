@@ -21,7 +21,7 @@ public final class Standstill {
     private final int timeoutTicks;
     private final int budgetBytes;
     private Round finalized = Round.GENESIS;
-    private int stillTicks;
+    private int stalledTicks;
     private int rotation;
 
     /** Ticks to wait until long certificates are paid for. */
@@ -41,12 +41,12 @@ public final class Standstill {
     public void onTick(ConsensusState state, Optional<Certificate> newest) {
         if (!state.finalized().equals(finalized)) {
             finalized = state.finalized();
-            stillTicks = 0;
+            stalledTicks = 0;
             pauseTicks = 0;
             return;
         }
-        stillTicks++;
-        if (stillTicks < timeoutTicks) {
+        stalledTicks++;
+        if (stalledTicks < timeoutTicks) {
             return;
         }
         if (pauseTicks > 0) {
@@ -54,7 +54,7 @@ public final class Standstill {
             return;
         }
         int budget = budgetBytes;
-        for (Message first : firsts(state, newest)) {
+        for (Message first : priorityMessages(state, newest)) {
             network.broadcast(first);
             budget -= size(first);
         }
@@ -68,13 +68,13 @@ public final class Standstill {
         pauseTicks = Math.max(0, -budget / budgetBytes);
     }
 
-    private static List<Message> firsts(ConsensusState state, Optional<Certificate> newest) {
-        List<Message> firsts = new ArrayList<>();
-        newest.ifPresent(certificate -> firsts.add(new Message.CertificateMessage(certificate)));
+    private static List<Message> priorityMessages(ConsensusState state, Optional<Certificate> newest) {
+        List<Message> priorityMessages = new ArrayList<>();
+        newest.ifPresent(certificate -> priorityMessages.add(new Message.CertificateMessage(certificate)));
         state.entry()
                 .filter(certificate -> !newest.equals(Optional.of(certificate)))
-                .ifPresent(certificate -> firsts.add(new Message.CertificateMessage(certificate)));
-        return firsts;
+                .ifPresent(certificate -> priorityMessages.add(new Message.CertificateMessage(certificate)));
+        return priorityMessages;
     }
 
     private static List<Message> rest(ConsensusState state) {

@@ -18,10 +18,10 @@ import java.util.function.Supplier;
 /** Builds this replica's status, and answers a peer's status with the certificates and votes that it lacks. */
 public final class StatusGossip {
     /** Maximum number of messages in answer to one status. The next status asks for the rest. */
-    private static final int ANSWERS = 64;
+    private static final int MAX_RESPONSE_MESSAGES = 64;
 
     /** A certificate counts as one more message for each of these bytes, so that votes never wait behind megabytes. */
-    private static final int ANSWER_BYTES = 16 * 1024;
+    private static final int BYTES_PER_MESSAGE = 16 * 1024;
 
     private final Peers peers;
 
@@ -68,11 +68,11 @@ public final class StatusGossip {
         if (theirs.finalizedRound().compareTo(state.finalized()) < 0) {
             newest.ifPresent(certificate -> peer.accept(new Message.CertificateMessage(certificate)));
         }
-        int budget = ANSWERS;
+        int budget = MAX_RESPONSE_MESSAGES;
         View from = max(theirs.finalizedRound(), state.finalized());
         for (ViewHoldings held : state.holdings(Status.MAX_VIEWS)) {
             if (held.view().isAfter(from)) {
-                budget -= sendLacking(peer, theirs, state, held, budget);
+                budget -= sendMissing(peer, theirs, state, held, budget);
             }
         }
     }
@@ -81,7 +81,7 @@ public final class StatusGossip {
         return a.isAfter(b) ? a.view() : b.view();
     }
 
-    private int sendLacking(
+    private int sendMissing(
             Consumer<Message> peer, Status theirs, ConsensusState state, ViewHoldings held, int budget) {
         int sent = 0;
         Optional<ViewHoldings> their = theirs.views().stream()
@@ -91,7 +91,7 @@ public final class StatusGossip {
             boolean has = their.map(view -> Peers.has(view, certificate.kind())).orElse(false);
             if (!has && sent < budget) {
                 peer.accept(new Message.CertificateMessage(certificate));
-                sent += 1 + certificate.signatureBytes() / ANSWER_BYTES;
+                sent += 1 + certificate.signatureBytes() / BYTES_PER_MESSAGE;
             }
         }
         boolean decidedHere = held.notarized() || held.nullified();
@@ -100,9 +100,9 @@ public final class StatusGossip {
             // notarization.
             boolean useful = vote.subject().kind() == VoteKind.FINALIZE ? !held.finalized() : !decidedHere;
             // Only subjects that fit into a status: for others the peer could not show that it has the votes.
-            boolean told =
+            boolean advertised =
                     held.votes().stream().anyMatch(holding -> holding.subject().equals(vote.subject()));
-            if (useful && told && sent < budget && !hasVote(their, vote)) {
+            if (useful && advertised && sent < budget && !hasVote(their, vote)) {
                 peer.accept(new Message.VoteMessage(vote));
                 sent++;
             }

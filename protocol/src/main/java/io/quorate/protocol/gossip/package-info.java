@@ -5,7 +5,7 @@
  * <pre>
  *   Peers          the connected peers, and what each is known to hold
  *   Relay          forwards certificates and proposals to peers that may lack them
- *   HistoryRelay   forwards the questions of validators that start, and the answers
+ *   HistoryRelay   forwards the history requests of starting validators, and the responses
  *   Fetcher        requests missing blocks and certificates, from one peer after another
  *   StatusGossip   builds this replica's status, and answers those of peers
  *   Standstill     repeats messages when nothing becomes final

@@ -38,7 +38,7 @@ public record CheckedBlock(Block block, Optional<Flaw> flaw) {
     }
 
     /** The evidence against the proposer that follows from this block's flaw and a notarize vote for the block. */
-    public Optional<Evidence> against(Vote notarize) {
+    public Optional<Evidence> evidenceFor(Vote notarize) {
         BlockHeader header = block.header();
         if (flaw.isEmpty()
                 || !notarize.validator().equals(header.proposer())

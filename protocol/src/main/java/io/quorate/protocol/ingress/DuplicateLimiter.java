@@ -13,7 +13,7 @@ import java.util.Optional;
  * in gossip. A message far behind this node's finality is sent at most twice by an honest peer, unless that peer is cut
  * off and repeats everything it has.
  *
- * <p>At most {@link #KEPT} messages are remembered, the least recently received is forgotten first. A peer that cycles
+ * <p>At most {@link #CAPACITY} messages are remembered, the least recently received is forgotten first. A peer that cycles
  * through more of them is not detected, and only subject to the general rate limit. Not thread-safe.
  */
 final class DuplicateLimiter {
@@ -21,10 +21,10 @@ final class DuplicateLimiter {
     static final int VIEWS_BEHIND = 64;
 
     /** How often a peer may send the same old message. */
-    static final int TIMES = 2;
+    static final int MAX_DUPLICATES = 2;
 
     /** Maximum number of old messages that are remembered. */
-    static final int KEPT = 1_024;
+    static final int CAPACITY = 1_024;
 
     private final Map<MessageKey, Integer> counts = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -49,18 +49,18 @@ final class DuplicateLimiter {
         PROPOSAL
     }
 
-    /** Counts a message; true if it is old and the peer has sent it {@link #TIMES} times before. */
+    /** Counts a message; true if it is old and the peer has sent it {@link #MAX_DUPLICATES} times before. */
     boolean isRepeatedTooOften(Message message, Round finalized) {
         Optional<MessageKey> old =
                 key(message).filter(key -> isOld(key.subject().round(), finalized));
         if (old.isEmpty()) {
             return false;
         }
-        int times = counts.merge(old.get(), 1, (before, one) -> Math.min(before + one, TIMES + 1));
-        if (counts.size() > KEPT) {
+        int times = counts.merge(old.get(), 1, (before, one) -> Math.min(before + one, MAX_DUPLICATES + 1));
+        if (counts.size() > CAPACITY) {
             counts.remove(counts.keySet().iterator().next());
         }
-        return times > TIMES;
+        return times > MAX_DUPLICATES;
     }
 
     private static boolean isOld(Round round, Round finalized) {

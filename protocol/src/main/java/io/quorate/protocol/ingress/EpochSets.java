@@ -17,10 +17,10 @@ import java.util.TreeMap;
  */
 public final class EpochSets {
     /** Maximum number of epochs: two evidence windows if epochs last 20 s. Older ones are dropped. */
-    public static final int LIMIT = 8_192;
+    public static final int MAX_EPOCHS = 8_192;
 
     /** Maximum number of members of all sets, with shared sets counted once: some 20 MB. Older sets are dropped. */
-    static final int MEMBERS = 100_000;
+    static final int MAX_MEMBERS = 100_000;
 
     private final NavigableMap<Epoch, ValidatorSet> sets;
 
@@ -37,9 +37,9 @@ public final class EpochSets {
         TreeMap<Epoch, ValidatorSet> copy = new TreeMap<>(sets);
         copy.put(epoch, set);
         long members = share(copy);
-        while (copy.size() > 2 && (copy.size() > LIMIT || members > MEMBERS)) {
-            ValidatorSet gone = copy.pollFirstEntry().getValue();
-            members -= haveSameMembers(copy.firstEntry().getValue(), gone) ? 0 : gone.size();
+        while (copy.size() > 2 && (copy.size() > MAX_EPOCHS || members > MAX_MEMBERS)) {
+            ValidatorSet evicted = copy.pollFirstEntry().getValue();
+            members -= haveSameMembers(copy.firstEntry().getValue(), evicted) ? 0 : evicted.size();
         }
         return new EpochSets(copy);
     }

@@ -18,15 +18,15 @@ import java.util.function.ToLongFunction;
  * that a flooding peer evicts only its own messages. Thread-safe.
  */
 final class HeldMessages {
-    static final int MESSAGES = 1_024;
+    static final int MAX_MESSAGES = 1_024;
 
     /** Votes are held for this many epochs ahead. A node that is further behind catches up by blocks instead. */
-    private static final int NEXT_EPOCHS = 2;
+    private static final int VOTE_EPOCHS_AHEAD = 2;
 
     /**
      * Blocks are held for this many epochs ahead: catch-up requests blocks in advance, and each may be its own epoch.
      */
-    private static final int EPOCHS_OF_BLOCKS = 256;
+    private static final int BLOCK_EPOCHS_AHEAD = 256;
 
     private final Map<PeerId, PeerMessages> byPeer = new LinkedHashMap<>();
     private final Ingress.Memory memory;
@@ -56,7 +56,8 @@ final class HeldMessages {
     /** Whether a message of a future epoch is worth holding; {@code latest} is the latest epoch whose set is known. */
     static boolean isUseful(Epoch epoch, Epoch latest, Message message) {
         long ahead = epoch.number() - latest.number();
-        return ahead > 0 && ahead <= (message instanceof Message.BlockResponse ? EPOCHS_OF_BLOCKS : NEXT_EPOCHS);
+        return ahead > 0
+                && ahead <= (message instanceof Message.BlockResponse ? BLOCK_EPOCHS_AHEAD : VOTE_EPOCHS_AHEAD);
     }
 
     /** Adds a message. */
@@ -66,7 +67,7 @@ final class HeldMessages {
         own.bytes += message.bytes();
         count++;
         bytes += message.bytes();
-        while (count > MESSAGES) {
+        while (count > MAX_MESSAGES) {
             evictFromLargest(held -> held.messages.size());
         }
         while (!memory.resize(bytes)) {
@@ -88,11 +89,11 @@ final class HeldMessages {
     }
 
     private void evictFromLargest(ToLongFunction<PeerMessages> share) {
-        PeerId most = byPeer.entrySet().stream()
+        PeerId largest = byPeer.entrySet().stream()
                 .max(Comparator.comparingLong(entry -> share.applyAsLong(entry.getValue())))
                 .orElseThrow()
                 .getKey();
-        PeerMessages held = byPeer.getOrDefault(most, new PeerMessages());
+        PeerMessages held = byPeer.getOrDefault(largest, new PeerMessages());
         subtract(held.messages.removeFirst().held(), held);
         dropped++;
     }

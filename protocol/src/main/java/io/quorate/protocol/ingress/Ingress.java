@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The entrance of a replica: turns each message of a peer into an input, or holds it until its epoch begins.
+ * The ingress of a replica: turns each message of a peer into an input, or holds it until its epoch begins.
  *
  * <p>Runs on other threads than the replica's, so that invalid messages cost the replica nothing. Thread-safe.
  */
@@ -61,13 +61,13 @@ public final class Ingress {
         boolean resize(long bytes);
     }
 
-    /** The entrance of a replica that shares its memory with nothing else. */
+    /** The ingress of a replica that shares its memory with nothing else. */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica) {
         this(verifier, own, replica, bytes -> bytes <= HELD_BYTES);
     }
 
     /**
-     * The entrance of one replica.
+     * The ingress of one replica.
      *
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
@@ -79,8 +79,8 @@ public final class Ingress {
 
     /**
      * Reduces a message to what is still useful. For rounds at or below finality, only the vote of a proposal is, since
-     * it may prove an equivocation. So an old proposal costs one signature check. Expired transactions cost none; they are
-     * no fault, since the sender may have been paused, or have another time.
+     * it may prove an equivocation. So an old proposal costs one signature check. Expired transactions cost none; they
+     * are not a fault, since the sender may have been paused, or its clock may differ.
      */
     public Message reduce(Message message) {
         if (message instanceof Message.TransactionsMessage batch) {

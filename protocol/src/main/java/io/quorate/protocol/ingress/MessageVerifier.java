@@ -58,7 +58,7 @@ final class MessageVerifier {
 
     private Verdict<? extends Content> content(Message message, boolean known, EpochSets sets) {
         if (message instanceof Message.VoteMessage cast) {
-            // A vote for a certified subject is only a sign of life of its author.
+            // A vote for a certified subject is only a heartbeat of its author.
             return known && !isOwn(cast.vote(), sets)
                     ? unverified()
                     : verifier.vote(cast.vote(), sets).map(Content.NewVote::new);
@@ -95,7 +95,7 @@ final class MessageVerifier {
     }
 
     private static Verdict<Content> unverified() {
-        return new Verdict.Accepted<>(Verified.vouchedFor(new Content.Unverified()));
+        return new Verdict.Accepted<>(Verified.trusted(new Content.Unverified()));
     }
 
     /** Whether a vote is of the own key. Such votes are always verified: see consensus.md, Persist before send. */
@@ -134,7 +134,7 @@ final class MessageVerifier {
     private Verdict<Optional<Verified<Certificate>>> certificate(Optional<Certificate> certificate, EpochSets sets) {
         return certificate
                 .map(present -> verifier.certificate(present, sets).map(Optional::of))
-                .orElseGet(() -> new Verdict.Accepted<>(Verified.vouchedFor(Optional.empty())));
+                .orElseGet(() -> new Verdict.Accepted<>(Verified.trusted(Optional.empty())));
     }
 
     private Verdict<Content.NewTransactions> transactions(List<Transaction> transactions) {
@@ -146,6 +146,6 @@ final class MessageVerifier {
             }
             valid.add(accepted.verified());
         }
-        return new Verdict.Accepted<>(Verified.vouchedFor(new Content.NewTransactions(valid)));
+        return new Verdict.Accepted<>(Verified.trusted(new Content.NewTransactions(valid)));
     }
 }

@@ -33,7 +33,7 @@ public final class PeerRateLimiter implements Network {
     static final int BURST = 10 * RATE;
 
     /** A peer is penalized once for this many messages over the rate. */
-    static final int STEP = 1_000;
+    static final int DROPS_PER_PENALTY = 1_000;
 
     /** Maximum number of blocks awaited from a peer; more than are ever requested from a single one. */
     private static final int MAX_AWAITED = 16_384;
@@ -44,21 +44,21 @@ public final class PeerRateLimiter implements Network {
      * How long after a restart peers may still answer requests that this node made before it. Silent connections are
      * closed sooner than this.
      */
-    static final Duration LATE = Duration.ofMinutes(1);
+    static final Duration RESTART_GRACE_PERIOD = Duration.ofMinutes(1);
 
     /** A peer is penalized once for this many repeated messages over their rate. */
-    static final int REPEATS_STEP = 250;
+    static final int DUPLICATES_PER_PENALTY = 250;
 
     /** Maximum burst of repeated messages, in seconds of their rate. */
-    private static final int REPEATS_SECONDS = 60;
+    private static final int DUPLICATE_BURST_SECONDS = 60;
 
     /** Maximum number of votes that a peer sends per second in a standstill: 16 KB, at 200 bytes or more each. */
-    private static final int STANDSTILL = 82;
+    private static final int STANDSTILL_VOTE_RATE = 82;
 
     private final Network network;
     private final LongSupplier nanoClock;
     private final Supplier<Round> finalized;
-    private final int repeats;
+    private final int duplicatesPerSecond;
     private final long lateUntil;
     private final Map<PeerId, Allowance> allowances = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -66,7 +66,7 @@ public final class PeerRateLimiter implements Network {
         private final TokenBucket rate;
         private final TokenBucket repeatRate;
         private DuplicateLimiter duplicates = new DuplicateLimiter();
-        private boolean left;
+        private boolean disconnected;
         private long overRate;
         private long repeated;
         private final RequestedBlocks requested = new RequestedBlocks();
@@ -78,10 +78,12 @@ public final class PeerRateLimiter implements Network {
          */
         private long maybeLate;
 
-        Allowance(int repeats, LongSupplier nanoClock) {
+        Allowance(int duplicatesPerSecond, LongSupplier nanoClock) {
             rate = new TokenBucket(BURST, Duration.ofSeconds(1).dividedBy(RATE), nanoClock);
             repeatRate = new TokenBucket(
-                    REPEATS_SECONDS * repeats, Duration.ofSeconds(1).dividedBy(repeats), nanoClock);
+                    DUPLICATE_BURST_SECONDS * duplicatesPerSecond,
+                    Duration.ofSeconds(1).dividedBy(duplicatesPerSecond),
+                    nanoClock);
         }
     }
 
@@ -98,36 +100,36 @@ public final class PeerRateLimiter implements Network {
      *
      * @param delta the chain's Delta; a peer that is cut off repeats its messages at this interval
      * @param finalized the round of the highest finalization; may be slightly out of date
-     * @param again whether this node ran before, so that peers may still answer earlier requests
+     * @param restarted whether this node ran before, so that peers may still answer earlier requests
      */
     public PeerRateLimiter(
-            Network network, LongSupplier nanoClock, Duration delta, Supplier<Round> finalized, boolean again) {
+            Network network, LongSupplier nanoClock, Duration delta, Supplier<Round> finalized, boolean restarted) {
         this.network = network;
         this.nanoClock = nanoClock;
         this.finalized = finalized;
-        this.repeats = repeats(delta);
-        this.lateUntil = nanoClock.getAsLong() + (again ? LATE.toNanos() : 0);
+        this.duplicatesPerSecond = duplicatesPerSecond(delta);
+        this.lateUntil = nanoClock.getAsLong() + (restarted ? RESTART_GRACE_PERIOD.toNanos() : 0);
     }
 
     /**
      * How many repeated old messages per second a peer may send. This is twice what an honest peer sends that is cut
      * off: two messages each Delta, and those of a standstill (consensus.md, Repeat, Standstill).
      */
-    static int repeats(Duration delta) {
-        return 2 * (STANDSTILL + (int) (2_000 / delta.toMillis()));
+    static int duplicatesPerSecond(Duration delta) {
+        return 2 * (STANDSTILL_VOTE_RATE + (int) (2_000 / delta.toMillis()));
     }
 
     /** Whether to process a received message. If not, its sender was penalized where it is at fault. Any thread. */
-    public boolean take(PeerId from, Message message) {
+    public boolean admit(PeerId from, Message message) {
         return switch (decide(from, message)) {
             case ACCEPTED -> true;
             case DROPPED -> false;
             case FLOOD -> {
-                network.penalize(from, PeerFault.FLOOD, "more than " + RATE + " messages a second");
+                network.penalize(from, PeerFault.FLOOD, "more than " + RATE + " messages per second");
                 yield false;
             }
             case REPLAY -> {
-                network.penalize(from, PeerFault.REPLAY, "old messages, again and again");
+                network.penalize(from, PeerFault.REPLAY, "too many replays of old messages");
                 yield false;
             }
             case UNREQUESTED -> {
@@ -135,7 +137,7 @@ public final class PeerRateLimiter implements Network {
                         from,
                         PeerFault.UNREQUESTED,
                         (message instanceof Message.BlockResponse ? "a block" : "snapshot data")
-                                + " that it was not asked for");
+                                + " that was not requested");
                 yield false;
             }
         };
@@ -143,7 +145,7 @@ public final class PeerRateLimiter implements Network {
 
     private synchronized Decision decide(PeerId from, Message message) {
         Allowance allowance = of(from);
-        allowance.left = false;
+        allowance.disconnected = false;
         Optional<Block> block =
                 message instanceof Message.BlockResponse response ? Optional.of(response.block()) : Optional.empty();
         boolean late = nanoClock.getAsLong() - lateUntil < 0;
@@ -159,7 +161,7 @@ public final class PeerRateLimiter implements Network {
         }
         if (!allowance.rate.tryTake()) {
             allowance.overRate++;
-            return allowance.overRate % STEP == 0 ? Decision.FLOOD : Decision.DROPPED;
+            return allowance.overRate % DROPS_PER_PENALTY == 0 ? Decision.FLOOD : Decision.DROPPED;
         }
         if (block.isPresent()) {
             if (!late && allowance.maybeLate == 0) {
@@ -176,7 +178,7 @@ public final class PeerRateLimiter implements Network {
         }
         if (allowance.duplicates.isRepeatedTooOften(message, finalized.get()) && !allowance.repeatRate.tryTake()) {
             allowance.repeated++;
-            return allowance.repeated % REPEATS_STEP == 0 ? Decision.REPLAY : Decision.DROPPED;
+            return allowance.repeated % DUPLICATES_PER_PENALTY == 0 ? Decision.REPLAY : Decision.DROPPED;
         }
         return Decision.ACCEPTED;
     }
@@ -186,7 +188,7 @@ public final class PeerRateLimiter implements Network {
         Allowance known = allowances.get(peer);
         if (known != null) {
             known.duplicates = new DuplicateLimiter();
-            known.left = true;
+            known.disconnected = true;
         }
     }
 
@@ -204,12 +206,12 @@ public final class PeerRateLimiter implements Network {
     private Allowance of(PeerId peer) {
         Allowance allowance = allowances.get(peer);
         if (allowance == null) {
-            allowance = new Allowance(repeats, nanoClock);
+            allowance = new Allowance(duplicatesPerSecond, nanoClock);
             allowances.put(peer, allowance);
             if (allowances.size() > MAX_PEERS) {
-                // A paused validator must keep its entry: its late answers would else count as unrequested.
+                // A paused validator must keep its entry: its late answers would otherwise count as unrequested.
                 allowances.remove(allowances.entrySet().stream()
-                        .filter(entry -> entry.getValue().left)
+                        .filter(entry -> entry.getValue().disconnected)
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(allowances.keySet().iterator().next()));

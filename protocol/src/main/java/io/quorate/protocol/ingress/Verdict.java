@@ -26,8 +26,8 @@ public sealed interface Verdict<T> {
         return new Undecided<>(((Undecided<T>) this).epoch());
     }
 
-    /** If the value is valid, so is what is made of it. */
-    default <R> Verdict<R> map(Function<Verified<T>, R> made) {
-        return then(verified -> new Accepted<>(Verified.vouchedFor(made.apply(verified))));
+    /** If the value is valid, so is the mapped value. */
+    default <R> Verdict<R> map(Function<Verified<T>, R> mapper) {
+        return then(verified -> new Accepted<>(Verified.trusted(mapper.apply(verified))));
     }
 }

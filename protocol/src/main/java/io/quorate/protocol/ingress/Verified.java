@@ -12,7 +12,7 @@ public final class Verified<T> {
     }
 
     /** Wraps a value without verifying it. Only for {@link Verifier}, and for a replica's own or stored values. */
-    public static <T> Verified<T> vouchedFor(T value) {
+    public static <T> Verified<T> trusted(T value) {
         return new Verified<>(value);
     }
 

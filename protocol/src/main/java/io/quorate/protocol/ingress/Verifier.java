@@ -156,7 +156,7 @@ public final class Verifier {
         }
         return set.isQuorum(signers)
                 ? Optional.empty()
-                : Optional.of("power " + set.powerOf(signers) + " of " + set.total() + " is no quorum");
+                : Optional.of("power " + set.powerOf(signers) + " of " + set.total() + " is not a quorum");
     }
 
     /** Checks a transaction's chain, key and signature. */
@@ -171,17 +171,17 @@ public final class Verifier {
                 .count();
     }
 
-    private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions noteIn) {
+    private Verdict<Transaction> transaction(Transaction transaction, VerifiedTransactions cache) {
         if (!transaction.chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, transaction + " is for another chain");
         }
         if (known.contains(transaction)) {
             return accepted(transaction);
         }
-        if (!isWellSigned(transaction)) {
+        if (!hasValidSignature(transaction)) {
             return new Verdict.Rejected<>(PeerFault.INVALID_SIGNATURE, "bad signature on " + transaction);
         }
-        noteIn.add(transaction);
+        cache.add(transaction);
         return accepted(transaction);
     }
 
@@ -194,18 +194,18 @@ public final class Verifier {
         return block(block, VerifiedTransactions.NONE);
     }
 
-    private Verdict<CheckedBlock> block(Block block, VerifiedTransactions noteIn) {
+    private Verdict<CheckedBlock> block(Block block, VerifiedTransactions cache) {
         if (!block.header().chain().equals(chain)) {
-            return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " is of another chain");
+            return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
         if (limits.areBrokenBy(block.header())) {
             return accepted(new CheckedBlock(block, Optional.of(new Flaw.OverLimits())));
         }
         if (!block.bodyMatchesHeader()) {
             return new Verdict.Rejected<>(
-                    PeerFault.INVALID_BLOCK, "the body of " + block + " is not what its header says");
+                    PeerFault.INVALID_BLOCK, "the body of " + block + " does not match its header");
         }
-        return accepted(new CheckedBlock(block, flaw(block, noteIn)));
+        return accepted(new CheckedBlock(block, flaw(block, cache)));
     }
 
     /** Checks a proposal: its leader's vote, then its block. */
@@ -215,10 +215,10 @@ public final class Verifier {
                 .map(block -> new CheckedProposal(proposal, block.value()));
     }
 
-    private Optional<Flaw> flaw(Block block, VerifiedTransactions noteIn) {
+    private Optional<Flaw> flaw(Block block, VerifiedTransactions cache) {
         boolean foreign = false;
         for (int i = 0; i < block.transactions().size(); i++) {
-            Verdict<Transaction> verdict = transaction(block.transactions().get(i), noteIn);
+            Verdict<Transaction> verdict = transaction(block.transactions().get(i), cache);
             if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
                 if (rejected.peerFault() == PeerFault.INVALID_SIGNATURE) {
                     return Optional.of(new Flaw.BadSignature(i));
@@ -259,18 +259,18 @@ public final class Verifier {
         if (evidence instanceof Evidence.InvalidHeader invalid && !limits.areBrokenBy(invalid.header())) {
             return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
         }
-        if (evidence instanceof Evidence.InvalidTransaction invalid && isWellSigned(invalid.transaction())) {
-            return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, invalid.transaction() + " is well signed");
+        if (evidence instanceof Evidence.InvalidTransaction invalid && hasValidSignature(invalid.transaction())) {
+            return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, invalid.transaction() + " has a valid signature");
         }
         return accepted(evidence);
     }
 
-    private boolean isWellSigned(Transaction transaction) {
+    private boolean hasValidSignature(Transaction transaction) {
         SignatureScheme scheme = transaction.hasLongKey() ? votes : transactions;
         return scheme.verify(transaction.key(), transaction.signingBytes(), transaction.signature());
     }
 
     private static <T> Verdict<T> accepted(T value) {
-        return new Verdict.Accepted<>(Verified.vouchedFor(value));
+        return new Verdict.Accepted<>(Verified.trusted(value));
     }
 }

@@ -51,9 +51,9 @@ public final class MemoryBlockStore implements BlockStore {
     private final List<Certificate> archived = new ArrayList<>();
 
     /** The archived blocks. A {@link #copy} lacks them: no simulation has that many blocks that are not final. */
-    private final Map<BlockId, Block> unfinal = new LinkedHashMap<>();
+    private final Map<BlockId, Block> unfinalized = new LinkedHashMap<>();
 
-    private final List<Block> unsyncedUnfinal = new ArrayList<>();
+    private final List<Block> unsyncedUnfinalized = new ArrayList<>();
     /** Present if the store began with a snapshot. Then the first commit is of its block, and has its whole state. */
     private Optional<Beginning> beginning = Optional.empty();
     /** Pruned commits are only hidden, since they are also the log of the state. */
@@ -88,7 +88,7 @@ public final class MemoryBlockStore implements BlockStore {
             revert(commits.remove(commits.size() - 1), undo.removeLast());
         }
         archived.clear();
-        unsyncedUnfinal.clear();
+        unsyncedUnfinalized.clear();
         undo.clear();
     }
 
@@ -112,8 +112,8 @@ public final class MemoryBlockStore implements BlockStore {
         beginning = snapshot;
         oldest = new Height(firstHeight());
         commits.clear();
-        unfinal.clear();
-        unsyncedUnfinal.clear();
+        unfinalized.clear();
+        unsyncedUnfinalized.clear();
         archived.clear();
         ids.clear();
         epochs.clear();
@@ -338,14 +338,14 @@ public final class MemoryBlockStore implements BlockStore {
     public void archive(List<Certificate> certificates, List<Block> blocks) {
         disk.write(() -> {
             archived.addAll(certificates);
-            unsyncedUnfinal.addAll(blocks);
+            unsyncedUnfinalized.addAll(blocks);
         });
     }
 
     @Override
     public void unfinal(Consumer<Block> reader) {
         Epoch current = epochs.lastKey();
-        Stream.concat(unfinal.values().stream(), unsyncedUnfinal.stream())
+        Stream.concat(unfinalized.values().stream(), unsyncedUnfinalized.stream())
                 .filter(block -> block.header().epoch().equals(current))
                 .sorted(Comparator.comparing(Block::height))
                 .toList()
@@ -354,7 +354,7 @@ public final class MemoryBlockStore implements BlockStore {
 
     @Override
     public void sync() {
-        if (!undo.isEmpty() || !archived.isEmpty() || !unsyncedUnfinal.isEmpty()) {
+        if (!undo.isEmpty() || !archived.isEmpty() || !unsyncedUnfinalized.isEmpty()) {
             disk.write(this::flush);
         }
     }
@@ -362,8 +362,8 @@ public final class MemoryBlockStore implements BlockStore {
     /** The archived certificates join those of the last commit, so that a {@link #copy} has them. */
     private void flush() {
         undo.clear();
-        unsyncedUnfinal.forEach(block -> unfinal.put(block.id(), block));
-        unsyncedUnfinal.clear();
+        unsyncedUnfinalized.forEach(block -> unfinalized.put(block.id(), block));
+        unsyncedUnfinalized.clear();
         Commit last = commits.remove(commits.size() - 1);
         archived.addAll(0, last.held());
         commits.add(new Commit(

@@ -9,7 +9,7 @@ import io.quorate.protocol.port.StorageException;
 public final class MemoryDisk {
     private static final long NEVER = -1;
 
-    private long points;
+    private long crashPoints;
     private long killAt = NEVER;
     private boolean full;
     private boolean damaged;
@@ -19,7 +19,7 @@ public final class MemoryDisk {
      * after it.
      */
     public void killAfter(long more) {
-        killAt = points + more;
+        killAt = crashPoints + more;
     }
 
     /** Makes every write fail until {@link #recover}. */
@@ -34,7 +34,7 @@ public final class MemoryDisk {
     }
 
     /** Damages a record, so that reading the journal fails at the next start. */
-    public void rot() {
+    public void corrupt() {
         damaged = true;
     }
 
@@ -65,7 +65,7 @@ public final class MemoryDisk {
     }
 
     private void passPoint() {
-        if (points++ == killAt) {
+        if (crashPoints++ == killAt) {
             killAt = NEVER;
             throw new Killed();
         }

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The checkpoints of a {@link MemoryBlockStore}, and their log. A record of the log lives and dies with its commit. Each
- * write is a call of the disk, so a kill may come before and after it. Not thread-safe.
+ * The checkpoints of a {@link MemoryBlockStore}, and their log. A record of the log is durable exactly if its commit
+ * is. Each write is a call of the disk, so a kill may come before and after it. Not thread-safe.
  */
 public final class MemoryStateDisk implements StateDisk, ReadableState {
     private final MemoryDisk disk;
@@ -26,8 +26,8 @@ public final class MemoryStateDisk implements StateDisk, ReadableState {
     private final StateIndex index;
     private final Map<StateKey, byte[]> checkpoint = new LinkedHashMap<>();
 
-    /** The first height of the log after each cut, by the height of the store's head at that cut. */
-    private final TreeMap<Long, Long> cuts = new TreeMap<>();
+    /** The first height of the log after each truncation, by the height of the store's head at that time. */
+    private final TreeMap<Long, Long> truncations = new TreeMap<>();
 
     private boolean damaged;
 
@@ -63,8 +63,8 @@ public final class MemoryStateDisk implements StateDisk, ReadableState {
     }
 
     @Override
-    public void cutLog(Height last) {
-        disk.write(() -> cuts.put(store.height().number(), last.number() + 1));
+    public void truncateLog(Height last) {
+        disk.write(() -> truncations.put(store.height().number(), last.number() + 1));
     }
 
     @Override
@@ -72,19 +72,19 @@ public final class MemoryStateDisk implements StateDisk, ReadableState {
         if (damaged) {
             throw new StorageException("a checkpoint of the state is damaged: its checksum is wrong");
         }
-        long first = cuts.isEmpty() ? 0 : cuts.lastEntry().getValue();
+        long first = truncations.isEmpty() ? 0 : truncations.lastEntry().getValue();
         for (long height = first; height <= last.number(); height++) {
             store.at(new Height(height)).ifPresent(commit -> reader.accept(StateLog.encode(commit.changes(), index)));
         }
     }
 
-    /** Follows a power loss of the store: even a synced cut is lost, unless a later commit has survived. */
+    /** Follows a power loss of the store: even a synced truncation is lost, unless a later commit has survived. */
     public void losePower() {
-        cuts.tailMap(store.height().number(), true).clear();
+        truncations.tailMap(store.height().number(), true).clear();
     }
 
     /** Makes the next start fail, if there is a checkpoint. A real store may find damage later, when it reads that part. */
-    public void rot() {
+    public void corrupt() {
         damaged = !checkpoint.isEmpty();
     }
 }

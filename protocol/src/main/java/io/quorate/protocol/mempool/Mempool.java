@@ -36,13 +36,13 @@ public final class Mempool {
      * Maximum number of transactions with evidence. Blocks take only a few of them, so without this limit they would
      * accumulate and fill the pool.
      */
-    public static final int ACCUSATIONS = 16 * Application.MAX_ACCUSATIONS;
+    public static final int MAX_EVIDENCE = 16 * Application.MAX_ACCUSATIONS;
 
     /** Maximum number of transactions with evidence of one sender: as many as a block takes. */
-    public static final int SENDER_ACCUSATIONS = Application.MAX_ACCUSATIONS;
+    public static final int MAX_EVIDENCE_PER_SENDER = Application.MAX_ACCUSATIONS;
 
     private final MempoolConfig config;
-    private final Predicate<Transaction> accuses;
+    private final Predicate<Transaction> hasEvidence;
     private final Map<TransactionId, Entry> entries = new LinkedHashMap<>();
     private final Source clients = new Source();
     /** Transactions of disconnected peers. They share one source, so that a peer gains nothing by reconnecting. */
@@ -58,11 +58,11 @@ public final class Mempool {
     /**
      * Creates an empty mempool.
      *
-     * @param accuses whether a transaction holds evidence
+     * @param hasEvidence whether a transaction holds evidence
      */
-    public Mempool(MempoolConfig config, Predicate<Transaction> accuses) {
+    public Mempool(MempoolConfig config, Predicate<Transaction> hasEvidence) {
         this.config = config;
-        this.accuses = accuses;
+        this.hasEvidence = hasEvidence;
     }
 
     /** The transactions of one source by sequence number, oldest first. */
@@ -88,7 +88,7 @@ public final class Mempool {
     }
 
     private record Entry(
-            Verified<Transaction> verified, long mark, boolean accusation, Optional<PeerId> from, long number) {
+            Verified<Transaction> verified, long viewNumber, boolean accusation, Optional<PeerId> from, long number) {
         Transaction transaction() {
             return verified.value();
         }
@@ -124,37 +124,38 @@ public final class Mempool {
      * final.
      *
      * @param from the peer that sent it; empty for a client of this node
-     * @param mark the number of the current view, for {@link #pendingSinceBefore}
+     * @param viewNumber the number of the current view, for {@link #pendingSinceBefore}
      */
-    public Admission add(Verified<Transaction> verified, Optional<PeerId> from, long mark) {
+    public Admission add(Verified<Transaction> verified, Optional<PeerId> from, long viewNumber) {
         Transaction transaction = verified.value();
         if (entries.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Entry entry = new Entry(verified, mark, accuses.test(transaction), from, sequence++);
+        Entry entry = new Entry(verified, viewNumber, hasEvidence.test(transaction), from, sequence++);
         Usage usage = bySender.getOrDefault(transaction.sender(), Usage.NONE).plus(entry);
         if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
             return new Admission.Refused(
                     Admission.Refused.SENDER_SHARE,
                     "with this one the sender would have " + usage.count() + " transactions of " + usage.bytes()
-                            + " bytes pending, its share is " + config.senderTransactions() + " of "
-                            + config.senderBytes() + "; try again later");
+                            + " bytes pending, its quota is " + config.senderTransactions() + " of "
+                            + config.senderBytes() + "; retry later");
         }
-        if (usage.accusations() > SENDER_ACCUSATIONS) {
+        if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
             return new Admission.Refused(
                     Admission.Refused.SENDER_SHARE,
-                    "the sender has " + SENDER_ACCUSATIONS
-                            + " transactions with evidence pending, which is its share; try again later");
+                    "the sender has " + MAX_EVIDENCE_PER_SENDER
+                            + " transactions with evidence pending, which is its quota; retry later");
         }
-        if (entry.accusation() && accusations >= ACCUSATIONS) {
+        if (entry.accusation() && accusations >= MAX_EVIDENCE) {
             return new Admission.Refused(
                     Admission.Refused.MEMPOOL_FULL,
-                    accusations + " transactions with evidence are pending, no more fit; try again later");
+                    accusations + " transactions with evidence are pending: the mempool is full; retry later");
         }
         if (!makeRoom(from, transaction.size())) {
             return new Admission.Refused(
                     Admission.Refused.MEMPOOL_FULL,
-                    entries.size() + " transactions of " + bytes + " bytes are pending, no more fit; try again later");
+                    entries.size() + " transactions of " + bytes
+                            + " bytes are pending: the mempool is full; retry later");
         }
         entries.put(transaction.id(), entry);
         from.ifPresent(peer -> peers.putIfAbsent(peer, new Source()));
@@ -192,7 +193,10 @@ public final class Mempool {
         return true;
     }
 
-    /** Called when a peer disconnects. Its transactions stay, but share one source with those of other gone peers. */
+    /**
+     * Called when a peer disconnects. Its transactions stay, but share one source with those of other disconnected
+     * peers.
+     */
     public void disconnected(PeerId peer) {
         Optional.ofNullable(peers.remove(peer))
                 .ifPresent(gone -> gone.entries.values().forEach(departed::put));
@@ -259,7 +263,7 @@ public final class Mempool {
      * of the source with the fewest operations so far; among equals, of the one that has waited longest for a turn.
      * The stream must not be used after the mempool has changed.
      */
-    public Stream<Verified<Transaction>> inTurn(Predicate<Transaction> skip) {
+    public Stream<Verified<Transaction>> inFairOrder(Predicate<Transaction> skip) {
         PriorityQueue<Turn> turns = new PriorityQueue<>();
         Stream.concat(Stream.of(clients, departed), peers.values().stream())
                 .filter(source -> !source.entries.isEmpty())
@@ -321,14 +325,14 @@ public final class Mempool {
     }
 
     /**
-     * The oldest transactions that were added with a mark below {@code mark}, up to the first that exceeds a limit.
+     * The oldest transactions that were added before the view {@code viewNumber}, up to the first that exceeds a limit.
      * They are sent to leaders again.
      */
-    public List<Verified<Transaction>> pendingSinceBefore(long mark, int maxCount, int maxBytes) {
+    public List<Verified<Transaction>> pendingSinceBefore(long viewNumber, int maxCount, int maxBytes) {
         List<Verified<Transaction>> chosen = new ArrayList<>();
         long left = maxBytes;
         for (Entry entry : entries.values()) {
-            if (entry.mark() >= mark) {
+            if (entry.viewNumber() >= viewNumber) {
                 continue;
             }
             left -= entry.transaction().size();

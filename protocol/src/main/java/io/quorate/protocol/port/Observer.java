@@ -22,7 +22,7 @@ public interface Observer {
 
     /**
      * A proposal of this round was seen for the first time, or made by this replica. Only the leader's signature is
-     * checked: every field of the header may be a lie.
+     * checked: every field of the header may be false.
      */
     default void proposed(Round round, ValidatorIndex leader, Block block) {}
 

@@ -4,7 +4,7 @@ import io.quorate.crypto.hash.Hash;
 
 /**
  * The entries of the state that follow from the others, such as the pages of its Merkle tree. The log of recent blocks
- * leaves them out, since they are most of what a block changes. After a start they are made anew.
+ * leaves them out, since they are most of what a block changes. They are rebuilt at startup.
  */
 public interface StateIndex {
     /** An application without such entries. */

@@ -82,15 +82,16 @@ public final class ReceiptBuilder {
             }
         }
         // A pinned block above the claim's block must lie between that and the certified block.
-        long least = Math.max(height.number(), checkpoint.map(Height::number).orElse(0L));
-        Optional<BlockHeader> certified = certifiedFrom(least);
+        long minHeight =
+                Math.max(height.number(), checkpoint.map(Height::number).orElse(0L));
+        Optional<BlockHeader> certified = certifiedFrom(minHeight);
         if (certified.isEmpty()) {
-            return new Built.NotCertified(new Height(least));
+            return new Built.NotCertified(new Height(minHeight));
         }
         Height top = certified.get().height();
         if (top.number() - height.number() > Receipt.MAX_DESCENT) {
             return new Built.Impossible(
-                    "block " + height + " lies more than " + Receipt.MAX_DESCENT + " blocks below block " + least);
+                    "block " + height + " lies more than " + Receipt.MAX_DESCENT + " blocks below block " + minHeight);
         }
         List<BlockHeader> descent = new ArrayList<>();
         for (long number = height.number(); number < top.number(); number++) {
@@ -105,7 +106,7 @@ public final class ReceiptBuilder {
                 .map(header -> new Receipt.Checkpoint(header, set(header.epoch())));
         Optional<List<Step>> steps = steps(start, certified.get());
         if (steps.isEmpty()) {
-            return new Built.Impossible("the validators changed so often that the way from "
+            return new Built.Impossible("the validators changed so often that the path from "
                     + (start.isPresent() ? "that block" : "genesis") + " takes more than " + Receipt.MAX_STEPS
                     + " steps: begin at a later block");
         }
@@ -166,9 +167,9 @@ public final class ReceiptBuilder {
     }
 
     /** Looks up certificates before headers: most blocks have no certificate, and reading a block is expensive. */
-    private Optional<BlockHeader> certifiedFrom(long least) {
+    private Optional<BlockHeader> certifiedFrom(long minHeight) {
         long head = store.head().map(known -> known.block().height().number()).orElse(-1L);
-        for (long number = least; number <= Math.min(head, least + Receipt.MAX_DESCENT); number++) {
+        for (long number = minHeight; number <= Math.min(head, minHeight + Receipt.MAX_DESCENT); number++) {
             Height height = new Height(number);
             Optional<BlockHeader> header = store.finalization(height).isPresent() ? header(height) : Optional.empty();
             if (header.filter(block -> ownFinalization(block).isPresent()).isPresent()) {
@@ -203,7 +204,7 @@ public final class ReceiptBuilder {
     private Optional<List<Step>> extend(List<Step> steps, Trust start, BlockHeader target) {
         Trust trust = start;
         while (steps.size() < Receipt.MAX_STEPS) {
-            Step step = stride(trust, target);
+            Step step = nextStep(trust, target);
             steps.add(step);
             if (step.header().equals(target)) {
                 return Optional.of(steps);
@@ -217,7 +218,7 @@ public final class ReceiptBuilder {
      * The next step: the target if its set is trusted already. Otherwise the last block of a later epoch, found by
      * halving the distance; at worst that of the next epoch, whose set the trusted block names.
      */
-    private Step stride(Trust trust, BlockHeader target) {
+    private Step nextStep(Trust trust, BlockHeader target) {
         Step last = step(target);
         if (reaches(trust, last)) {
             return last;

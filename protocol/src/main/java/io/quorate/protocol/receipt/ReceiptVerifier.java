@@ -54,7 +54,7 @@ public final class ReceiptVerifier {
         try {
             receipt = StoredForms.receipt(bytes);
         } catch (IllegalArgumentException e) {
-            return new Outcome.Refused(Check.FORM, "this is no receipt: " + e.getMessage());
+            return new Outcome.Refused(Check.FORM, "not a valid receipt: " + e.getMessage());
         }
         return verify(receipt, pin);
     }
@@ -126,7 +126,8 @@ public final class ReceiptVerifier {
         for (Step step : path) {
             // An earlier step would hand the trust back to validators that may have left since.
             if ((step.equals(target) || step.header().height().isAfter(height))
-                    && trust.counted(step.set(), step.certificate().signers()).isQuorumOf(set.total())) {
+                    && trust.trustedPower(step.set(), step.certificate().signers())
+                            .isQuorumOf(set.total())) {
                 return true;
             }
         }
@@ -167,12 +168,12 @@ public final class ReceiptVerifier {
         Receipt.Checkpoint checkpoint = receipt.checkpoint().get();
         BlockHeader header = checkpoint.header();
         String begins = "it begins at block " + header.height() + ":" + header.id();
-        Pin pinned = need(Check.START, pin, begins + ", which nobody has vouched for here");
+        Pin pinned = requirePresent(Check.START, pin, begins + ", which is not pinned as trusted");
         require(Check.START, pinned.is(header), begins + ", not at " + pinned);
         require(
                 Check.SET,
                 checkpoint.set().hash().equals(header.validators()),
-                "the set of block " + header.height() + " is not the one it names");
+                "the set of block " + header.height() + " does not match the hash in its header");
         return Trust.of(header, checkpoint.set());
     }
 
@@ -192,17 +193,20 @@ public final class ReceiptVerifier {
         require(
                 Check.CERTIFICATE,
                 certificate.kind() == VoteKind.FINALIZE,
-                "the certificate of " + block + " is no finalization");
+                "the certificate of " + block + " is not a finalization");
         require(
                 Check.CERTIFICATE,
                 certificate.subject().block().equals(header.id()),
-                "the certificate is of another block than " + block);
+                "the certificate is for a block other than " + block);
         require(
                 Check.CERTIFICATE,
                 certificate.round().epoch().equals(header.epoch()),
                 "the certificate of " + block + " is of epoch "
                         + certificate.round().epoch() + ", not " + header.epoch());
-        require(Check.SET, set.hash().equals(header.validators()), "the set of " + block + " is not the one it names");
+        require(
+                Check.SET,
+                set.hash().equals(header.validators()),
+                "the set of " + block + " does not match the hash in its header");
         require(
                 Check.QUORUM,
                 signers.setSize() == set.size(),
@@ -214,9 +218,9 @@ public final class ReceiptVerifier {
         require(
                 Check.TRUST,
                 trust.reaches(header, set, signers),
-                "nothing leads from the set of epoch " + trust.epoch() + " to that of " + block + " in epoch "
+                "no chain of trust leads from the set of epoch " + trust.epoch() + " to that of " + block + " in epoch "
                         + header.epoch() + ": of power " + trust.set().total() + ", "
-                        + trust.counted(set, signers) + " signed it");
+                        + trust.trustedPower(set, signers) + " signed it");
         Verdict<Certificate> verdict = certificates.certificate(certificate, EpochSets.of(header.epoch(), set));
         if (verdict instanceof Verdict.Rejected<Certificate> rejected) {
             throw new Refusal(Check.SIGNATURES, "the certificate of " + block + ": " + rejected.reason());
@@ -242,7 +246,7 @@ public final class ReceiptVerifier {
             require(
                     Check.CHECKPOINT,
                     pin.get().isIn(receipt),
-                    "the pinned block " + pin.get() + " is not among those shown: ask for a receipt that begins there");
+                    "the pinned block " + pin.get() + " is not in the receipt: ask for a receipt that begins there");
             // The steps then begin before the pinned block. Readers take the certified block as their next pin.
             BlockHeader certified = receipt.last().header();
             require(
@@ -266,11 +270,14 @@ public final class ReceiptVerifier {
 
     private void check(BlockHeader header, Receipt.Unexecuted unexecuted) throws Refusal {
         check(header, unexecuted.entry());
-        byte[] told = need(Check.PROOF, unexecuted.entry().value(), "that there is no entry tells nothing");
-        List<Hash> sets = need(
+        byte[] value = requirePresent(
                 Check.PROOF,
-                names.executed(unexecuted.entry().kind(), told, unexecuted.expiry()),
-                "the state of block " + header.height() + " is not shown to tell of all transactions of this expiry");
+                unexecuted.entry().value(),
+                "an absent entry does not prove that the transaction was not executed");
+        List<Hash> sets = requirePresent(
+                Check.PROOF,
+                names.executed(unexecuted.entry().kind(), value, unexecuted.expiry()),
+                "the state of block " + header.height() + " is not proven to cover all transactions with this expiry");
         require(
                 Check.PROOF,
                 sets.size() == unexecuted.gaps().size(),
@@ -281,12 +288,12 @@ public final class ReceiptVerifier {
             require(
                     Check.PROOF,
                     unexecuted.gaps().get(i).excludes(sets.get(i), id),
-                    "the transaction is not shown to be missing in set " + (i + 1) + " of " + sets.size());
+                    "the transaction is not proven absent from set " + (i + 1) + " of " + sets.size());
         }
     }
 
     private void check(BlockHeader header, Receipt.Entry entry) throws Refusal {
-        StateKey key = need(
+        StateKey key = requirePresent(
                 Check.NAME,
                 names.key(entry.kind(), entry.name()),
                 "the application has no entries of this kind and name");
@@ -297,12 +304,12 @@ public final class ReceiptVerifier {
             require(
                     Check.PROOF,
                     entry.proof().includes(root, name, entry.value().get()),
-                    "the state of block " + header.height() + " is not shown to hold this value there");
+                    "the state of block " + header.height() + " is not proven to contain this value");
         } else {
             require(
                     Check.PROOF,
                     entry.proof().excludes(root, name),
-                    "the state of block " + header.height() + " is not shown to hold nothing there");
+                    "the state of block " + header.height() + " is not proven to lack this entry");
         }
     }
 
@@ -312,7 +319,7 @@ public final class ReceiptVerifier {
         require(
                 Check.PROOF,
                 path.proves(header.receiptsRoot(), execution.receipt().toBytes()),
-                "block " + header.height() + " is not shown to have this result of a transaction there");
+                "block " + header.height() + " is not proven to contain this transaction result");
     }
 
     static List<BlockHeader> headers(Receipt receipt) {
@@ -329,7 +336,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    private static <T> T need(Check check, Optional<T> value, String otherwise) throws Refusal {
+    private static <T> T requirePresent(Check check, Optional<T> value, String otherwise) throws Refusal {
         if (value.isEmpty()) {
             throw new Refusal(check, otherwise);
         }

@@ -39,7 +39,7 @@ record Trust(Height height, Epoch epoch, ValidatorSet set, Hash next) {
     boolean reaches(BlockHeader header, ValidatorSet own, Signers signers) {
         // ledger.md, State, receipts, proofs: a set that was named, or a quorum of the one trusted, by its keys and
         // powers
-        return isNamed(header) || counted(own, signers).isQuorumOf(set.total());
+        return isNamed(header) || trustedPower(own, signers).isQuorumOf(set.total());
     }
 
     /** Whether the last trusted block names the set of this one. */
@@ -53,7 +53,7 @@ record Trust(Height height, Epoch epoch, ValidatorSet set, Hash next) {
     }
 
     /** The power in the trusted set of those signers whose keys are in the trusted set too. */
-    VotingPower counted(ValidatorSet own, Signers signers) {
+    VotingPower trustedPower(ValidatorSet own, Signers signers) {
         VotingPower sum = VotingPower.NONE;
         for (int i = signers.nextAfter(-1); i >= 0 && i < own.size(); i = signers.nextAfter(i)) {
             Optional<ValidatorIndex> index = set.indexOf(own.validators().get(i).key());

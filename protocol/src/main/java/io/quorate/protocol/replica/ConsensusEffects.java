@@ -48,11 +48,11 @@ final class ConsensusEffects implements Effects {
     /** Maximum number of certificates that wait to be stored with the next commit. Then they are stored without one. */
     private static final int MAX_UNARCHIVED = 4_096;
 
-    /** Of more blocks than this, the journal leaves the empty ones to the store. Only the others have a limit in memory. */
-    private static final int JOURNALED_BLOCKS = 1_024;
+    /** Above this number of blocks, compaction moves the empty ones to the store. Only the others have a limit in memory. */
+    private static final int MAX_JOURNALED_BLOCKS = 1_024;
 
     /** Size of written blocks after which the journal is compacted even if nothing became final. */
-    private static final long STORED_BYTES = 128L << 20;
+    private static final long COMPACTION_THRESHOLD_BYTES = 128L << 20;
 
     /**
      * Maximum length of the signatures of a certificate that travels with a proposal. Most peers have formed it themselves, and the others get it by relay. See consensus.md, Propose.
@@ -77,7 +77,7 @@ final class ConsensusEffects implements Effects {
     private EpochSets sets;
     private ValidatorSet current;
     private Optional<Certificate> newest;
-    private Optional<Round> replacedAt = Optional.empty();
+    private Optional<Round> compactedAt = Optional.empty();
     private Optional<Epoch> silencedIn = Optional.empty();
     /** Size of the blocks written since the journal was last compacted. */
     private long storedBytes;
@@ -164,19 +164,20 @@ final class ConsensusEffects implements Effects {
     void sync(ConsensusState now) {
         journal.sync();
         // While the floor stays, compacting removes only evicted blocks, but no votes or certificates.
-        if (journal.isFull() && (storedBytes > STORED_BYTES || !replacedAt.equals(Optional.of(now.closed())))) {
-            replacedAt = Optional.of(now.closed());
-            replace(now);
+        if (journal.isFull()
+                && (storedBytes > COMPACTION_THRESHOLD_BYTES || !compactedAt.equals(Optional.of(now.closed())))) {
+            compactedAt = Optional.of(now.closed());
+            compactJournal(now);
         }
     }
 
-    private void replace(ConsensusState now) {
+    private void compactJournal(ConsensusState now) {
         // consensus.md, Persist before send: a certificate or block leaves the journal only below a durable
         // finalization, or once it is durable in the store
         List<Block> blocks = now.journaled();
         Map<Boolean, List<Block>> leaves = blocks.stream()
-                .collect(Collectors.partitioningBy(block ->
-                        blocks.size() > JOURNALED_BLOCKS && block.transactions().isEmpty()));
+                .collect(Collectors.partitioningBy(block -> blocks.size() > MAX_JOURNALED_BLOCKS
+                        && block.transactions().isEmpty()));
         List<Block> leaving = leaves.getOrDefault(true, List.of());
         if (now.closed().isAfter(now.finalized()) || !leaving.isEmpty()) {
             archive(leaving);
@@ -194,7 +195,7 @@ final class ConsensusEffects implements Effects {
 
     private List<Entry> live(ConsensusState now, List<Block> blocks) {
         List<Entry> live = new ArrayList<>();
-        // The floor may be above finality: importing a signing history sets it above all rounds in that safetyRules.
+        // The floor may be above finality: importing a signing history sets it above all rounds in that history.
         live.add(new Entry.Floor(safetyRules.floor()));
         silencedIn
                 .filter(epoch -> !now.round().epoch().isAfter(epoch))
@@ -222,7 +223,7 @@ final class ConsensusEffects implements Effects {
         Optional<Vote> vote = sign(subject);
         vote.ifPresent(signed -> {
             outbox.broadcast(new Message.VoteMessage(signed));
-            outbox.afterwards(() -> observer.cast(signed));
+            outbox.afterSync(() -> observer.cast(signed));
         });
         return vote;
     }
@@ -231,9 +232,9 @@ final class ConsensusEffects implements Effects {
     public Optional<Vote> propose(Block block, Subject subject, Optional<Certificate> entry) {
         Optional<Vote> vote = sign(subject);
         vote.ifPresent(signed -> {
-            repeat(new Proposal(block, signed), entry);
-            outbox.afterwards(() -> observer.proposed(subject.round(), signed.validator(), block));
-            outbox.afterwards(() -> observer.cast(signed));
+            resend(new Proposal(block, signed), entry);
+            outbox.afterSync(() -> observer.proposed(subject.round(), signed.validator(), block));
+            outbox.afterSync(() -> observer.cast(signed));
         });
         return vote;
     }
@@ -243,13 +244,13 @@ final class ConsensusEffects implements Effects {
         if (signer.get().isEmpty() || self.isEmpty()) {
             return Optional.empty();
         }
-        VoteSigner.SigningResult ballot =
+        VoteSigner.SigningResult result =
                 voteSigner.sign(subject, self.get(), signer.get().get());
-        if (ballot instanceof VoteSigner.SigningResult.Refused refused) {
+        if (result instanceof VoteSigner.SigningResult.Refused refused) {
             observer.refused(subject, refused.reason());
             return Optional.empty();
         }
-        return Optional.of(((VoteSigner.SigningResult.Signed) ballot).vote());
+        return Optional.of(((VoteSigner.SigningResult.Signed) result).vote());
     }
 
     @Override
@@ -260,12 +261,12 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void repeat(Vote vote) {
+    public void resend(Vote vote) {
         outbox.broadcast(new Message.VoteMessage(vote));
     }
 
     @Override
-    public void repeat(Proposal proposal, Optional<Certificate> entry) {
+    public void resend(Proposal proposal, Optional<Certificate> entry) {
         Optional<Certificate> sameEpoch = entry.filter(certificate ->
                 certificate.round().epoch().equals(proposal.round().epoch()));
         outbox.broadcast(new Message.ProposalMessage(
@@ -273,12 +274,12 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void repeat(Certificate certificate) {
+    public void resend(Certificate certificate) {
         outbox.broadcast(new Message.CertificateMessage(certificate));
     }
 
     @Override
-    public void hold(Certificate certificate) {
+    public void storeCertificate(Certificate certificate) {
         journal.append(new Entry.Held(certificate));
         keep(certificate);
         relay.add(certificate);
@@ -316,13 +317,13 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void wantCertificates(Round round, Optional<ValidatorIndex> likely) {
-        fetcher.wantCertificates(round, likely.flatMap(this::peer));
+    public void requestCertificates(Round round, Optional<ValidatorIndex> likely) {
+        fetcher.requestCertificates(round, likely.flatMap(this::peer));
     }
 
     @Override
-    public void wantBlock(BlockId block, Optional<ValidatorIndex> likely) {
-        fetcher.wantBlock(block, likely.flatMap(this::peer));
+    public void requestBlock(BlockId block, Optional<ValidatorIndex> likely) {
+        fetcher.requestBlock(block, likely.flatMap(this::peer));
     }
 
     private Optional<PeerId> peer(ValidatorIndex validator) {
@@ -365,14 +366,14 @@ final class ConsensusEffects implements Effects {
             // The first step has no limit, and the results of its blocks may not fit in memory: they are read again.
             BlockStore store = replicaPorts.store();
             Height height = block.height();
-            outbox.afterwards(() -> observer.finalized(
+            outbox.afterSync(() -> observer.finalized(
                     round, block, store.receipts(height).orElseThrow(), store.events(height), finalization));
             return;
         }
         // The message to the observer must not keep the changed state until the end of the step.
         List<TransactionResult> receipts = execution.receipts();
         List<Event> events = execution.events();
-        outbox.afterwards(() -> observer.finalized(round, block, receipts, events, finalization));
+        outbox.afterSync(() -> observer.finalized(round, block, receipts, events, finalization));
     }
 
     /** Called when all entries of the journal are restored. */
@@ -399,14 +400,14 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public boolean accuse(Evidence evidence) {
+    public boolean reportEvidence(Evidence evidence) {
         if (evidence instanceof Evidence.ConflictingVotes votes) {
             // network.md, Gossip: a vote that contradicts one held goes to all
             outbox.broadcast(new Message.VoteMessage(votes.first()));
             outbox.broadcast(new Message.VoteMessage(votes.second()));
         }
         evidenceGossip.add(evidence, Optional.empty(), state.get());
-        return !evidenceGossip.isCrowdedOut(evidence);
+        return !evidenceGossip.isRejectedAsFull(evidence);
     }
 
     @Override
@@ -420,7 +421,7 @@ final class ConsensusEffects implements Effects {
     }
 
     @Override
-    public void unproposable(Round round, Optional<Transaction> culprit, String reason) {
+    public void proposalFailed(Round round, Optional<Transaction> culprit, String reason) {
         culprit.ifPresent(pool::ban);
         observer.unproposable(round, culprit.map(Transaction::id), reason);
     }

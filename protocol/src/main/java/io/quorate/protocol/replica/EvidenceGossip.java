@@ -29,13 +29,13 @@ final class EvidenceGossip {
     private static final Duration LIFETIME = Duration.ofMinutes(1);
 
     /** Every 5 s, one piece of evidence is sent again to peers that may lack it, in case that a message was lost. */
-    private static final int REPEAT_TICKS = 20;
+    private static final int RESEND_TICKS = 20;
 
     /** Maximum length of {@link #settled}; the oldest is dropped. */
-    private static final int SETTLED = 1_024;
+    private static final int MAX_SETTLED = 1_024;
 
     /** Maximum number of pieces of evidence that a new peer gets at once; the rest follows by repetition. */
-    private static final int GREETING = 64;
+    private static final int MAX_SENT_ON_CONNECT = 64;
 
     private final ChainId chain;
     private final ReplicaPorts replicaPorts;
@@ -69,17 +69,17 @@ final class EvidenceGossip {
     boolean add(Evidence evidence, Optional<PeerId> from, ConsensusState state) {
         if (knows(evidence)) {
             from.ifPresent(peer -> onRepeated(peer, evidence));
-            outbox.afterwards(() -> replicaPorts.observer().known(evidence));
+            outbox.afterSync(() -> replicaPorts.observer().known(evidence));
             return false;
         }
-        // validators.md: evidence of future rounds is pooled for nobody
+        // validators.md: evidence of future rounds is never pooled
         if (evidence.round().isAfter(state.round()) || isUseless(evidence, state) || !pool.add(evidence)) {
             return false;
         }
         replicaPorts.journal().append(new SigningJournal.Entry.Accused(evidence));
         from.ifPresent(peer -> onRepeated(peer, evidence));
-        tell(evidence);
-        outbox.afterwards(() -> {
+        gossip(evidence);
+        outbox.afterSync(() -> {
             replicaPorts.observer().accused(evidence);
             replicaPorts.observer().known(evidence);
         });
@@ -87,7 +87,7 @@ final class EvidenceGossip {
     }
 
     /** Whether new evidence was refused because the pool is full. */
-    boolean isCrowdedOut(Evidence evidence) {
+    boolean isRejectedAsFull(Evidence evidence) {
         return !knows(evidence) && !pool.hasRoom(evidence);
     }
 
@@ -104,7 +104,7 @@ final class EvidenceGossip {
     }
 
     /** Sends evidence to all peers that are not known to have it. */
-    private void tell(Evidence evidence) {
+    private void gossip(Evidence evidence) {
         for (PeerId peer : peers.all()) {
             if (!pool.isHeldBy(evidence, peer)) {
                 outbox.send(peer, new Message.EvidenceMessage(evidence));
@@ -121,17 +121,17 @@ final class EvidenceGossip {
             return false;
         }
         settled.addAll(Offence.of(evidence));
-        while (settled.size() > SETTLED) {
+        while (settled.size() > MAX_SETTLED) {
             settled.remove(settled.iterator().next());
         }
-        outbox.afterwards(() -> replicaPorts.observer().known(evidence));
+        outbox.afterSync(() -> replicaPorts.observer().known(evidence));
         return true;
     }
 
     /** Sends the pooled evidence to a new peer, which may have missed it. */
     void onConnected(PeerId peer) {
         pool.all().stream()
-                .limit(GREETING)
+                .limit(MAX_SENT_ON_CONNECT)
                 .forEach(evidence -> outbox.send(peer, new Message.EvidenceMessage(evidence)));
     }
 
@@ -152,8 +152,8 @@ final class EvidenceGossip {
             pool.drop(evidence -> isUseless(evidence, state));
         }
         ticks++;
-        if (ticks % REPEAT_TICKS == 0) {
-            pool.next().ifPresent(this::tell);
+        if (ticks % RESEND_TICKS == 0) {
+            pool.next().ifPresent(this::gossip);
         }
         if (replicaPorts.account().isEmpty()) {
             return false;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  */
 final class Halt {
     /** Number of ticks to wait after a quorum has reported the height. Every second one sends this replica's status. */
-    private static final int FAREWELL_TICKS = 8;
+    private static final int LINGER_TICKS = 8;
 
     private final Optional<Height> height;
     /**
@@ -45,8 +45,8 @@ final class Halt {
         if (!isAt(state.head().height()) || !hasQuorum(state)) {
             return false;
         }
-        ticks = Math.min(ticks + 1, FAREWELL_TICKS + 1);
-        return ticks == FAREWELL_TICKS;
+        ticks = Math.min(ticks + 1, LINGER_TICKS + 1);
+        return ticks == LINGER_TICKS;
     }
 
     boolean isAt(Height head) {

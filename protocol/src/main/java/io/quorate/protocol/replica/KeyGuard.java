@@ -36,7 +36,7 @@ final class KeyGuard {
     private static final int MAX_UNEXPLAINED = 64;
 
     /** Number of votes after which a history answer ends with the current view. One view has at most 12. */
-    private static final int ANSWERED_VOTES = HistoryAnswer.MAX_VOTES - 16;
+    private static final int MAX_RESPONSE_VOTES = HistoryAnswer.MAX_VOTES - 16;
 
     private final ReplicaPorts replicaPorts;
     private final EpochSigner epochSigner;
@@ -76,9 +76,9 @@ final class KeyGuard {
         startup.restoreSilence(epoch);
     }
 
-    /** Called at the start; {@code remembers} says whether the journal held any votes. */
-    void start(BlockTime now, boolean remembers) {
-        startup.start(now, consensus.state(), remembers);
+    /** Called at the start; {@code hasSigningHistory} says whether the journal held any votes. */
+    void start(BlockTime now, boolean hasSigningHistory) {
+        startup.start(now, consensus.state(), hasSigningHistory);
         if (!startup.isSigning()) {
             consensus.stopVoting();
         }
@@ -103,7 +103,7 @@ final class KeyGuard {
 
     /** Called when a validator connects. Even if this replica signs already, only it may know an earlier vote. */
     void onConnected(PeerId peer, PublicKey validator) {
-        if (!startup.isTold(validator)) {
+        if (!startup.hasAnswered(validator)) {
             request().ifPresent(request -> outbox.send(peer, request));
         }
     }
@@ -159,7 +159,7 @@ final class KeyGuard {
             startup.silence(epoch);
             effects.recordSilence(epoch);
             consensus.stopVoting();
-            outbox.afterwards(() -> replicaPorts.observer().silenced(epoch, proof));
+            outbox.afterSync(() -> replicaPorts.observer().silenced(epoch, proof));
         }
     }
 
@@ -177,10 +177,11 @@ final class KeyGuard {
             return;
         }
         signer.ifPresent(own -> {
-            ValidatorIndex asker = set().indexOf(query.validator()).orElseThrow();
-            List<Vote> votes = byOwnKey ? List.of() : consensus.state().votesOf(asker, query.above(), ANSWERED_VOTES);
+            ValidatorIndex requester = set().indexOf(query.validator()).orElseThrow();
+            List<Vote> votes =
+                    byOwnKey ? List.of() : consensus.state().votesOf(requester, query.above(), MAX_RESPONSE_VOTES);
             HistoryAnswer answer = new HistoryAnswer(
-                    query, own.publicKey(), consensus.state().finalized(), votes.size() < ANSWERED_VOTES, votes);
+                    query, own.publicKey(), consensus.state().finalized(), votes.size() < MAX_RESPONSE_VOTES, votes);
             histories.respond(
                     new Message.HistoryResponse(answer, own.sign(SigningBytes.of(chain, answer))), set(), from);
         });
@@ -197,18 +198,18 @@ final class KeyGuard {
                 // This replica may be behind, so use the later epoch of the two.
                 Epoch here = consensus.state().round().epoch();
                 Epoch there = answer.finalized().epoch();
-                silence(there.isAfter(here) ? there : here, "it answered a question of this one");
+                silence(there.isAfter(here) ? there : here, "it answered this node's history request");
                 return;
             }
-            boolean news = false;
+            boolean hasNewVote = false;
             for (Vote vote : answer.votes()) {
                 if (effects.adopt(vote)) {
-                    news = true;
+                    hasNewVote = true;
                     consensus.adopt(vote);
                     outbox.broadcast(new Message.VoteMessage(vote));
                 }
             }
-            startup.onAnswer(answer, news);
+            startup.onAnswer(answer, hasNewVote);
             trySigning(now);
         }
     }

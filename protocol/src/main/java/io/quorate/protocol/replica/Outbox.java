@@ -32,7 +32,7 @@ final class Outbox implements Network {
     }
 
     /** Runs an action after the step's changes are durable. */
-    void afterwards(Runnable action) {
+    void afterSync(Runnable action) {
         held.add(action);
     }
 

@@ -61,7 +61,7 @@ public final class Replica implements Ingress.Knowledge {
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
 
     /** Maximum distance from the head of a block that a stranger serves. Blocks above a gap wait in memory and journal. */
-    static final int STRANGERS_BLOCKS_AHEAD = 4_096;
+    static final int MAX_UNTRUSTED_BLOCKS_AHEAD = 4_096;
 
     /** Number of certificates that are read from the store at a time. A round has at most three. */
     private static final int ARCHIVE_PAGE = 64;
@@ -193,10 +193,10 @@ public final class Replica implements Ingress.Knowledge {
         replicaPorts.store().sync();
         replicaPorts.journal().recover(this::restore);
         effects.restored();
-        boolean remembers = !effects.hasSignedNothing();
+        boolean hasSigningHistory = !effects.hasSignedNothing();
         // Nothing at or below finality is signed.
         effects.raiseFloor(consensus.state().finalized());
-        keyGuard.start(time, remembers);
+        keyGuard.start(time, hasSigningHistory);
         consensus.start();
         keyGuard.trySigning(time);
         replicaPorts.timers().arm(new Timer.Tick(), TICK);
@@ -250,11 +250,11 @@ public final class Replica implements Ingress.Knowledge {
      */
     public void step(BlockTime time, Consumer<Consumer<Input>> inputs) {
         begin(time);
-        inputs.accept(this::take);
+        inputs.accept(this::handle);
         end();
     }
 
-    private void take(Input input) {
+    private void handle(Input input) {
         if (input instanceof Input.Received received) {
             onMessage(received.from(), received);
         } else if (input instanceof Input.Fired fired) {
@@ -281,7 +281,7 @@ public final class Replica implements Ingress.Knowledge {
             onEntry(received, fresh.entry());
             onVote(from, fresh.vote());
         } else if (received.content() instanceof Content.NewCertificate fresh) {
-            onUnaskedCertificate(from, fresh.certificate());
+            onUnsolicitedCertificate(from, fresh.certificate());
         } else if (received.content() instanceof Content.NewTransactions fresh) {
             onTransactions(from, ((Message.TransactionsMessage) message).round(), fresh.transactions());
         } else if (received.content() instanceof Content.NewBlock fresh) {
@@ -290,12 +290,12 @@ public final class Replica implements Ingress.Knowledge {
             onEvidence(from, fresh.evidence());
         } else if (message instanceof Message.VoteMessage cast) {
             onKnownVote(from, cast.vote());
-        } else if (message instanceof Message.CertificateMessage shown) {
-            onKnownCertificate(from, shown.certificate());
+        } else if (message instanceof Message.CertificateMessage certificateMessage) {
+            onKnownCertificate(from, certificateMessage.certificate());
         } else if (message instanceof Message.EvidenceMessage accusation) {
             onKnownEvidence(from, accusation.evidence());
-        } else if (message instanceof Message.StatusMessage told) {
-            onStatus(from, told.status());
+        } else if (message instanceof Message.StatusMessage statusMessage) {
+            onStatus(from, statusMessage.status());
         } else if (message instanceof Message.VoteRequest request) {
             requests.onVoteRequest(from, request.round());
         } else if (message instanceof Message.BlockRequest request) {
@@ -311,7 +311,7 @@ public final class Replica implements Ingress.Knowledge {
 
     private void begin(BlockTime time) {
         now = time;
-        consensus.at(time);
+        consensus.beginStep(time);
     }
 
     private void end() {
@@ -356,7 +356,7 @@ public final class Replica implements Ingress.Knowledge {
                 .entry()
                 .filter(any -> proposal.known())
                 .ifPresent(entry -> onKnownCertificate(proposal.from(), entry));
-        verified.ifPresent(entry -> onUnaskedCertificate(proposal.from(), entry));
+        verified.ifPresent(entry -> onUnsolicitedCertificate(proposal.from(), entry));
     }
 
     private void onProposal(PeerId from, Verified<CheckedProposal> proposal) {
@@ -375,7 +375,7 @@ public final class Replica implements Ingress.Knowledge {
         }
         if (fetcher.expects(block.id())) {
             // The proposal contains a requested block, so use it even if the proposal itself was refused.
-            addBlock(Verified.vouchedFor(proposal.value().block()));
+            addBlock(Verified.trusted(proposal.value().block()));
         }
     }
 
@@ -391,27 +391,27 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * An unverified vote for a subject that has a certificate already. If its author sent it, it counts as a sign of
-     * life, and shows which certificates the author holds; a false claim affects only what this replica sends to that
-     * peer. The vote is verified only if it contradicts a held one, or if this replica or others may otherwise consider
-     * its author silent.
+     * An unverified vote for a subject that has a certificate already. If its author sent it, it counts as a heartbeat,
+     * and shows which certificates the author holds; a false claim affects only what this replica sends to that peer.
+     * The vote is verified only if it contradicts a held one, or if this replica or others may otherwise consider its
+     * author silent.
      */
     private void onKnownVote(PeerId from, Vote vote) {
         boolean byAuthor = isAuthor(from, vote);
-        if (consensus.onUnchecked(vote, byAuthor, new VoteCheck(this, vote)) || isNeeded(vote, byAuthor)) {
-            take(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
+        if (consensus.onUnverifiedVote(vote, byAuthor, new VoteCheck(this, vote)) || isNeeded(vote, byAuthor)) {
+            handle(from, verifier.vote(vote, epochSets()), verified -> onVote(from, verified));
             return;
         }
         peers.validator(from, set()).filter(vote.validator()::equals).ifPresent(author -> {
-            consensus.onSignOfLife(author);
+            consensus.onHeartbeat(author);
             peers.recordOwnVote(from, vote.subject());
         });
         if (byAuthor) {
-            outbox.afterwards(() -> replicaPorts.observer().heard(vote));
+            outbox.afterSync(() -> replicaPorts.observer().heard(vote));
         }
     }
 
-    private <T> void take(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
+    private <T> void handle(PeerId from, Verdict<T> verdict, Consumer<Verified<T>> effect) {
         if (verdict instanceof Verdict.Accepted<T> accepted) {
             effect.accept(accepted.verified());
         } else if (verdict instanceof Verdict.Rejected<T> rejected) {
@@ -420,11 +420,11 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     /**
-     * Whether this vote may be the only sign of life of its author for this replica, or for a peer not connected to it.
+     * Whether this vote may be the only heartbeat of its author for this replica, or for a peer not connected to it.
      */
     private boolean isNeeded(Vote vote, boolean byAuthor) {
         // consensus.md, Nullify: late messages, and those that came through others, are heard
-        return consensus.isSignOfLife(vote)
+        return consensus.isHeartbeat(vote)
                 && (!byAuthor
                         || !peers.notConnectedTo(
                                         vote.validator(), set(), vote.subject().round())
@@ -452,7 +452,7 @@ public final class Replica implements Ingress.Knowledge {
         // network.md, Gossip: forwarded to peers that are not directly connected to its author
         for (PeerId peer :
                 peers.notConnectedTo(vote.validator(), set(), vote.subject().round())) {
-            // A peer that says nothing of itself gets no blocks: anybody could multiply the traffic by listening.
+            // A peer that has sent no status gets no blocks: anybody could multiply the traffic by listening.
             boolean silent =
                     peers.status(peer).isEmpty() && peers.validator(peer, set()).isEmpty();
             if (!peer.equals(from) && !(silent && message instanceof Message.ProposalMessage)) {
@@ -461,7 +461,7 @@ public final class Replica implements Ingress.Knowledge {
         }
     }
 
-    private void onUnaskedCertificate(PeerId from, Verified<Certificate> certificate) {
+    private void onUnsolicitedCertificate(PeerId from, Verified<Certificate> certificate) {
         if (!isSurplus(certificate.value())) {
             onCertificate(from, certificate);
         } else if (consensus.isNear(certificate.value().round())) {
@@ -488,14 +488,14 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void onCertificate(PeerId from, Verified<Certificate> certificate) {
-        peers.recordShown(from, certificate.value().subject());
+        peers.recordHasCertificate(from, certificate.value().subject());
         consensus.state().self().flatMap(certificate.value()::voteOf).ifPresent(keyGuard::onVote);
         consensus.onCertificate(certificate);
     }
 
     /** An unverified certificate that this replica holds already. The peer's copy may have other signers. */
     private void onKnownCertificate(PeerId from, Certificate certificate) {
-        peers.recordShown(from, certificate.subject());
+        peers.recordHasCertificate(from, certificate.subject());
         consensus.contradicting(certificate).forEach(vote -> onKnownVote(from, vote));
     }
 
@@ -527,7 +527,7 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private boolean isTooFar(PeerId from, Block block) {
-        return block.height().number() - head().height().number() > STRANGERS_BLOCKS_AHEAD
+        return block.height().number() - head().height().number() > MAX_UNTRUSTED_BLOCKS_AHEAD
                 && peers.validator(from, set()).isEmpty()
                 && !consensus.holdsAllUpTo(block.header().parent());
     }
@@ -559,7 +559,7 @@ public final class Replica implements Ingress.Knowledge {
         // consensus.md, Idle: counts even if every transaction is known or the pool is full
         Optional<ValidatorIndex> validator = peers.validator(from, set());
         if (round.isPresent() && validator.isPresent()) {
-            consensus.onPassed(validator.get(), round.get());
+            consensus.onForwarded(validator.get(), round.get());
         }
     }
 
@@ -567,7 +567,7 @@ public final class Replica implements Ingress.Knowledge {
     private void onSubmitted(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
             Optional<Application.Refusal> refusal = pool.add(transaction, Optional.empty(), consensus.state(), now);
-            outbox.afterwards(
+            outbox.afterSync(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), refusal));
         }
         notifyPending();
@@ -589,14 +589,14 @@ public final class Replica implements Ingress.Knowledge {
     /** Verified evidence of misbehaviour. The votes and certificates in it are processed like others. */
     private void onEvidence(PeerId from, Verified<Evidence> evidence) {
         if (!evidenceGossip.add(evidence.value(), Optional.of(from), consensus.state())) {
-            requests.chargeRepeated(from);
+            requests.chargeDuplicate(from);
         }
         if (evidence.value() instanceof Evidence.ConflictingVotes votes) {
-            onVote(from, Verified.vouchedFor(votes.first()));
-            onVote(from, Verified.vouchedFor(votes.second()));
+            onVote(from, Verified.trusted(votes.first()));
+            onVote(from, Verified.trusted(votes.second()));
         } else if (evidence.value() instanceof Evidence.ConflictingCertificates certificates) {
-            onCertificate(from, Verified.vouchedFor(certificates.first()));
-            onCertificate(from, Verified.vouchedFor(certificates.second()));
+            onCertificate(from, Verified.trusted(certificates.first()));
+            onCertificate(from, Verified.trusted(certificates.second()));
         }
     }
 
@@ -605,14 +605,14 @@ public final class Replica implements Ingress.Knowledge {
      * quota. It is verified only if the offence is not known any more.
      */
     private void onKnownEvidence(PeerId from, Evidence evidence) {
-        if (!requests.mayRepeat(from)) {
+        if (!requests.tryChargeDuplicate(from)) {
             return;
         }
         if (evidenceGossip.knows(evidence)) {
             evidenceGossip.onRepeated(from, evidence);
             return;
         }
-        take(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
+        handle(from, verifier.evidence(evidence, epochSets()), verified -> onEvidence(from, verified));
     }
 
     // ---- timers
@@ -658,7 +658,7 @@ public final class Replica implements Ingress.Knowledge {
         keyGuard.onTick(now, catchUp.target(head().height(), set()).isPresent());
         if (halt.onTick(state)) {
             Height height = head().height();
-            outbox.afterwards(() -> replicaPorts.observer().halted(height));
+            outbox.afterSync(() -> replicaPorts.observer().halted(height));
         }
     }
 

@@ -24,28 +24,28 @@ import java.util.TreeMap;
  */
 final class StartupGuard {
     /** How long a validator that is a quorum by itself waits for answers, and how long any validator listens: 10 s. */
-    private static final int LONG_TICKS = 40;
+    private static final int DEFAULT_WAIT_TICKS = 40;
 
     /**
      * How long a validator whose journal may be lost or outdated waits for further answers after it has a quorum: 2 s.
      * Only a validator that has not answered yet may know one of its votes.
      */
-    private static final int DOUBT_TICKS = 8;
+    private static final int STRAGGLER_WAIT_TICKS = 8;
 
     /**
      * How long a validator whose journal is lost or old listens, if the others can go on without it: 30 s. They may listen
      * for 10 s themselves, and must then leave the view in which it may have signed.
      */
-    private static final int FORGETFUL_TICKS = 120;
+    private static final int LOST_JOURNAL_WAIT_TICKS = 120;
 
     /**
      * How long a validator that is a quorum alone waits for a next block, if its epoch is over by the clock: 70 s. Others
      * may have joined since, and may take a while to reach it.
      */
-    private static final int OUTDATED_TICKS = 280;
+    private static final int STALE_EPOCH_WAIT_TICKS = 280;
 
     /** Number of views for which it listens for another node with its key. */
-    private static final int VIEWS = 2;
+    private static final int DOPPELGANGER_VIEWS = 2;
 
     /** Ticks after which it asks again, since messages may be lost. */
     private static final int RETRY_TICKS = 4;
@@ -53,7 +53,7 @@ final class StartupGuard {
     /**
      * Allowed difference of clocks. A vote for a block newer than the start plus this cannot be of an earlier process.
      */
-    private static final Duration MARGIN = Duration.ofSeconds(10);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final Map<PublicKey, AnswerProgress> answers = new TreeMap<>();
     private SigningState state = SigningState.ASKING;
@@ -67,14 +67,14 @@ final class StartupGuard {
     private int ticksAtHead;
     private Optional<Integer> quorumAt = Optional.empty();
     /** Whether the journal held anything at the start. */
-    private boolean remembers;
+    private boolean hasSigningHistory;
     /** Whether another validator knew a vote that the journal lacked. */
     private boolean journalIncomplete;
     /** Whether others were ahead when this process started, so that the journal may be an old copy. */
     private boolean isBehind;
 
-    private boolean listens;
-    private int viewsHeard;
+    private boolean doppelgangerCheck;
+    private int viewsObserved;
     private Round lastRound = Round.GENESIS;
     private Round uncertainUpTo = Round.GENESIS;
     private Optional<Epoch> silencedIn = Optional.empty();
@@ -89,7 +89,7 @@ final class StartupGuard {
      * @param resumed whether it signs at once
      */
     StartupGuard(boolean check, boolean resumed) {
-        this.listens = check;
+        this.doppelgangerCheck = check;
         if (resumed) {
             state = SigningState.SIGNING;
         }
@@ -101,13 +101,13 @@ final class StartupGuard {
         state = SigningState.SILENCED;
     }
 
-    /** Called when the process starts; {@code remembers} says whether the journal held any votes. */
-    void start(BlockTime now, ConsensusState consensus, boolean remembers) {
+    /** Called when the process starts; {@code hasSigningHistory} says whether the journal held any votes. */
+    void start(BlockTime now, ConsensusState consensus, boolean hasSigningHistory) {
         started = now;
         answeredAt = now;
         headAtStart = consensus.head().height();
         finalizedAtStart = consensus.finalized();
-        this.remembers = remembers;
+        this.hasSigningHistory = hasSigningHistory;
     }
 
     SigningState state() {
@@ -128,10 +128,10 @@ final class StartupGuard {
      * from the time when the others had answered, since the clock may be wrong at the start itself.
      */
     boolean isTooNewForEarlierProcess(BlockTime block) {
-        return block.isAfter(answeredAt.plus(MARGIN));
+        return block.isAfter(answeredAt.plus(MAX_CLOCK_SKEW));
     }
 
-    /** The next question to ask. */
+    /** The next query to send. */
     HistoryQuery query(PublicKey own) {
         List<Round> unfinished = answers.values().stream()
                 .filter(one -> !one.complete())
@@ -139,7 +139,7 @@ final class StartupGuard {
                 .distinct()
                 .sorted()
                 .toList();
-        // Questions take turns: one asks for all votes, the others continue each incomplete answer. So a malicious
+        // Queries alternate: one asks for all votes, the others continue each incomplete answer. So a malicious
         // validator whose answers never end does not block the rest.
         int turn = attempt % (unfinished.size() + 1);
         Round above = turn == 0 ? Round.GENESIS : unfinished.get(turn - 1);
@@ -147,7 +147,7 @@ final class StartupGuard {
     }
 
     /** Whether a validator has answered completely. */
-    boolean isTold(PublicKey validator) {
+    boolean hasAnswered(PublicKey validator) {
         AnswerProgress one = answers.get(validator);
         return one != null && one.complete();
     }
@@ -160,13 +160,13 @@ final class StartupGuard {
         return state != SigningState.SILENCED && !started.isAfter(other.started()) && !hasAsked(other);
     }
 
-    /** Whether an answer is to a question of this process. */
+    /** Whether an answer is to a query of this process. */
     boolean hasAsked(HistoryQuery query) {
         return query.started().equals(started) && query.attempt() <= attempt;
     }
 
     /**
-     * A validator answered a question of this process; {@code hasNewVote} says whether the journal lacked one of its
+     * A validator answered a query of this process; {@code hasNewVote} says whether the journal lacked one of its
      * votes.
      */
     void onAnswer(HistoryAnswer answer, boolean hasNewVote) {
@@ -174,8 +174,8 @@ final class StartupGuard {
         isBehind |= answer.finalized().isAfter(finalizedAtStart);
         AnswerProgress before =
                 answers.getOrDefault(answer.giver(), new AnswerProgress(false, Round.GENESIS, Round.GENESIS));
-        boolean goesOn = answer.complete() || answer.upTo().isAfter(before.upTo());
-        if (!before.complete() && goesOn && !answer.query().above().isAfter(before.upTo())) {
+        boolean advances = answer.complete() || answer.upTo().isAfter(before.upTo());
+        if (!before.complete() && advances && !answer.query().above().isAfter(before.upTo())) {
             answers.put(answer.giver(), new AnswerProgress(answer.complete(), answer.upTo(), answer.finalized()));
         }
     }
@@ -191,11 +191,11 @@ final class StartupGuard {
         journalIncomplete = true;
         if (state == SigningState.LISTENING) {
             ticks = 0;
-            viewsHeard = 0;
+            viewsObserved = 0;
         }
     }
 
-    /** Called each tick; returns whether to send the question now. */
+    /** Called each tick; returns whether to send the query now. */
     boolean onTick(ConsensusState consensus, BlockTime now, boolean behind) {
         Round round = consensus.round();
         if (silencedIn.filter(round.epoch()::isAfter).isPresent()) {
@@ -204,7 +204,7 @@ final class StartupGuard {
             state = SigningState.ASKING;
             started = now;
             answers.clear();
-            listens = true;
+            doppelgangerCheck = true;
             quorumAt = Optional.empty();
             ticks = 0;
         }
@@ -213,7 +213,7 @@ final class StartupGuard {
         head = consensus.head().height();
         if (state == SigningState.LISTENING && !behind) {
             // The first round does not count, since it began before the guard was listening.
-            viewsHeard += ticks > 1 && !round.equals(lastRound) ? 1 : 0;
+            viewsObserved += ticks > 1 && !round.equals(lastRound) ? 1 : 0;
             lastRound = round;
         }
         if (state != SigningState.ASKING) {
@@ -229,12 +229,12 @@ final class StartupGuard {
 
     /** Checks whether the validator may sign now; true once, when it begins to. */
     boolean tryBegin(ConsensusState consensus, BlockTime now) {
-        if (state == SigningState.ASKING && isToldEnough(consensus, now)) {
+        if (state == SigningState.ASKING && hasEnoughAnswers(consensus, now)) {
             // On a new chain all validators start together, so there is nobody to listen to.
-            boolean isNew = headAtStart.number() == 0 && !remembers && !journalIncomplete && !isBehind;
+            boolean isNew = headAtStart.number() == 0 && !hasSigningHistory && !journalIncomplete && !isBehind;
             if (!isNew
-                    && (!remembers || journalIncomplete)
-                    && !isAloneAQuorum(consensus)
+                    && (!hasSigningHistory || journalIncomplete)
+                    && !isQuorumAlone(consensus)
                     && !haveAllAnswered(consensus)) {
                 // The earlier process may have been one view ahead of the others.
                 uncertainUpTo = new Round(
@@ -242,10 +242,11 @@ final class StartupGuard {
             }
             answeredAt = now;
             boolean hasListened = mayHaveLaterSet(consensus, now) && trustsItsBlocks(consensus);
-            state = listens && !isNew && !hasListened ? SigningState.LISTENING : SigningState.SIGNING;
+            state = doppelgangerCheck && !isNew && !hasListened ? SigningState.LISTENING : SigningState.SIGNING;
             ticks = 0;
-            viewsHeard = 0;
-        } else if (state == SigningState.LISTENING && (viewsHeard >= VIEWS || ticks >= listeningTicks(consensus))) {
+            viewsObserved = 0;
+        } else if (state == SigningState.LISTENING
+                && (viewsObserved >= DOPPELGANGER_VIEWS || ticks >= listeningTicks(consensus))) {
             state = SigningState.SIGNING;
         } else {
             return false;
@@ -255,20 +256,20 @@ final class StartupGuard {
 
     /** Whether more blocks have become final since the start than the votes of an earlier process explain. */
     private boolean hasCaughtUpBlocks(ConsensusState consensus) {
-        return consensus.head().height().number() - headAtStart.number() > VIEWS;
+        return consensus.head().height().number() - headAtStart.number() > DOPPELGANGER_VIEWS;
     }
 
-    /** A founder that has lost its disk is alone in the set of genesis, and would make a second history. */
+    /** A genesis validator that has lost its disk is alone in the set of genesis, and would fork the chain. */
     private boolean mayHaveLaterSet(ConsensusState consensus, BlockTime now) {
-        return listens && consensus.endsEpoch(now) && isAloneAQuorum(consensus);
+        return doppelgangerCheck && consensus.endsEpoch(now) && isQuorumAlone(consensus);
     }
 
     /** The only validator believes its own disk until blocks come from others. It waits no longer than it would listen. */
     private boolean trustsItsBlocks(ConsensusState consensus) {
-        return consensus.epoch().set().size() == 1 && remembers && !hasCaughtUpBlocks(consensus);
+        return consensus.epoch().set().size() == 1 && hasSigningHistory && !hasCaughtUpBlocks(consensus);
     }
 
-    private static boolean isAloneAQuorum(ConsensusState consensus) {
+    private static boolean isQuorumAlone(ConsensusState consensus) {
         ValidatorSet set = consensus.epoch().set();
         return consensus
                 .self()
@@ -283,8 +284,10 @@ final class StartupGuard {
 
     /** A vote that the journal has lost may have reached only a stranger, who is not asked and can prove it later. */
     private int listeningTicks(ConsensusState consensus) {
-        boolean forgetful = !remembers || journalIncomplete || hasCaughtUpBlocks(consensus);
-        return forgetful && consensus.epoch().set().isQuorum(answered(consensus)) ? FORGETFUL_TICKS : LONG_TICKS;
+        boolean journalLost = !hasSigningHistory || journalIncomplete || hasCaughtUpBlocks(consensus);
+        return journalLost && consensus.epoch().set().isQuorum(answered(consensus))
+                ? LOST_JOURNAL_WAIT_TICKS
+                : DEFAULT_WAIT_TICKS;
     }
 
     /** The other validators whose answers count. */
@@ -293,7 +296,8 @@ final class StartupGuard {
         Signers answered = Signers.none(set.size());
         for (ValidatorIndex index : set.indexes()) {
             AnswerProgress one = answers.get(set.get(index).key());
-            // The answer lacks votes up to the giver's finality, so it counts only once that round is final here, too.
+            // The answer lacks votes up to the responder's finality, so it counts only once that round is final here,
+            // too.
             if (one != null && one.complete() && !one.finalized().isAfter(consensus.finalized())) {
                 answered = answered.with(index);
             }
@@ -301,7 +305,7 @@ final class StartupGuard {
         return answered;
     }
 
-    private boolean isToldEnough(ConsensusState consensus, BlockTime now) {
+    private boolean hasEnoughAnswers(ConsensusState consensus, BlockTime now) {
         // consensus.md, Before the first vote of a process
         ValidatorSet set = consensus.epoch().set();
         Optional<ValidatorIndex> self = consensus.self();
@@ -313,13 +317,14 @@ final class StartupGuard {
             return false;
         }
         if (mayHaveLaterSet(consensus, now)
-                && ticksAtHead < (trustsItsBlocks(consensus) ? LONG_TICKS : OUTDATED_TICKS)) {
+                && ticksAtHead < (trustsItsBlocks(consensus) ? DEFAULT_WAIT_TICKS : STALE_EPOCH_WAIT_TICKS)) {
             return false;
         }
         int since = quorumAt.orElse(ticks);
         quorumAt = Optional.of(since);
-        int wait =
-                isAloneAQuorum(consensus) ? LONG_TICKS : !remembers || journalIncomplete || isBehind ? DOUBT_TICKS : 0;
+        int wait = isQuorumAlone(consensus)
+                ? DEFAULT_WAIT_TICKS
+                : !hasSigningHistory || journalIncomplete || isBehind ? STRAGGLER_WAIT_TICKS : 0;
         return haveAllAnswered(consensus) || ticks - since >= wait;
     }
 }

@@ -38,11 +38,11 @@ final class TransactionPool {
     /** A transaction that is pending for this many views is sent to each new leader again. */
     private static final long STALE_VIEWS = 3;
 
-    private static final int STALE_COUNT = 100;
+    private static final int MAX_STALE_COUNT = 100;
 
     private static final int MAX_BANNED = 1_024;
 
-    private static final int STALE_BYTES = 72 * 1024;
+    private static final int MAX_STALE_BYTES = 72 * 1024;
 
     private final ReplicaPorts replicaPorts;
     private final EpochSigner signer;
@@ -59,7 +59,7 @@ final class TransactionPool {
     private final Map<TransactionId, BlockTime> banned = new LinkedHashMap<>();
 
     private final List<NewTransaction> added = new ArrayList<>();
-    private Round passedIn = Round.GENESIS;
+    private Round forwardedIn = Round.GENESIS;
     private long viewsEntered;
 
     private record NewTransaction(Transaction transaction, Optional<PeerId> from) {}
@@ -118,7 +118,7 @@ final class TransactionPool {
     void addOwn(Transaction transaction, ConsensusState state, BlockTime now) {
         own.put(transaction.id(), transaction);
         // So it is not an error if the mempool is full.
-        var unused = add(Verified.vouchedFor(transaction), Optional.empty(), state, now);
+        var unused = add(Verified.trusted(transaction), Optional.empty(), state, now);
     }
 
     /**
@@ -147,7 +147,7 @@ final class TransactionPool {
             return;
         }
         ValidatorSet set = state.epoch().set();
-        Optional<PeerId> leader = peers.of(state.leader(), set).filter(peer -> !passedIn.equals(state.round()));
+        Optional<PeerId> leader = peers.of(state.leader(), set).filter(peer -> !forwardedIn.equals(state.round()));
         Map<PeerId, List<PeerId>> targets = new TreeMap<>();
         for (NewTransaction one : added) {
             one.from()
@@ -161,7 +161,7 @@ final class TransactionPool {
             if (leader.filter(peer::equals).isPresent()) {
                 List<Transaction> due = transactions(one -> !one.from().equals(Optional.of(peer)));
                 send(peer, due.isEmpty() ? List.of() : messages(Optional.of(state.round()), due));
-                passedIn = due.isEmpty() ? passedIn : state.round();
+                forwardedIn = due.isEmpty() ? forwardedIn : state.round();
             } else if (own) {
                 // All peers get the same message objects, so that these are encoded once.
                 send(peer, toAll);
@@ -250,7 +250,7 @@ final class TransactionPool {
         Optional<PeerId> direct = peers.of(leader, set);
         if (direct.isPresent()) {
             network.send(direct.get(), new Message.TransactionsMessage(Optional.of(round), stale()));
-            passedIn = round;
+            forwardedIn = round;
         } else if (!isOwn(leader, set)) {
             sendStaleToNextPeer();
         }
@@ -273,7 +273,7 @@ final class TransactionPool {
 
     private List<Transaction> stale() {
         long mark = viewsEntered - STALE_VIEWS;
-        List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, STALE_COUNT, STALE_BYTES);
+        List<Verified<Transaction>> stale = mempool.pendingSinceBefore(mark, MAX_STALE_COUNT, MAX_STALE_BYTES);
         if (stale.isEmpty()) {
             // The oldest transaction may exceed the limit, as it holds evidence. It is sent alone, so that it blocks no
             // others.
@@ -290,7 +290,7 @@ final class TransactionPool {
     Iterable<Transaction> pending() {
         return () -> Stream.concat(
                         own.values().stream(),
-                        mempool.inTurn(transaction -> own.containsKey(transaction.id()))
+                        mempool.inFairOrder(transaction -> own.containsKey(transaction.id()))
                                 .map(Verified::value))
                 .iterator();
     }

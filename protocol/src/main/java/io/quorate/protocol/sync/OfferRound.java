@@ -35,7 +35,7 @@ final class OfferRound {
     /** An offer holds a block. Beyond this number, the least preferred is dropped. */
     private static final int MAX_CANDIDATES = 8;
     /** Known peers are tried this often before an offer that only untrusted peers make. */
-    private static final int UNTRUSTED_HANDICAP = 2;
+    private static final int UNTRUSTED_ATTEMPT_PENALTY = 2;
 
     private final SyncPeers peers;
     private final ReceiptVerifier verifier;
@@ -153,7 +153,7 @@ final class OfferRound {
         return Comparator.comparing(Candidate::anchored)
                 .thenComparingInt(candidate -> -servers(candidate).stream()
                         .mapToInt(peer -> peers.attempts(setOf(candidate), peer)
-                                + (isKnown(candidate, peer) ? 0 : UNTRUSTED_HANDICAP))
+                                + (isKnown(candidate, peer) ? 0 : UNTRUSTED_ATTEMPT_PENALTY))
                         .min()
                         .orElse(Integer.MAX_VALUE))
                 .thenComparing(candidate -> !isOutdated(candidate))

@@ -178,7 +178,7 @@ public final class SnapshotServer implements AutoCloseable {
 
     /** A request over the quota is dropped, and the peer retries. */
     private void serve(PeerId peer, Supplier<SnapshotContent> reply) {
-        // A request can overtake the news of its connection, which names the validator to charge.
+        // A request can overtake the notification of its connection, which names the validator to charge.
         boolean isTrusted = connected.containsKey(peer) && trusted.test(peer);
         // All nodes of a validator share one account, so that a new node key does not clear its debt.
         PeerId account = connected
@@ -186,7 +186,7 @@ public final class SnapshotServer implements AutoCloseable {
                 .filter(key -> isTrusted)
                 .map(key -> new PeerId("validator " + key.address()))
                 .orElse(peer);
-        if (quota.take(account, isTrusted, REQUEST_COST_BYTES)) {
+        if (quota.tryCharge(account, isTrusted, REQUEST_COST_BYTES)) {
             long before = cpuNanos.getAsLong();
             byte[] bytes;
             try {

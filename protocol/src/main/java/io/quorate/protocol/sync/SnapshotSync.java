@@ -109,7 +109,7 @@ public final class SnapshotSync implements AutoCloseable {
             }
         }
         round.filter(OfferRound::isOver).ifPresent(this::decide);
-        download.ifPresent(this::settle);
+        download.ifPresent(this::checkDownload);
     }
 
     private TrustAnchor anchor() {
@@ -211,8 +211,8 @@ public final class SnapshotSync implements AutoCloseable {
                 .or(() -> mayDiscard ? Optional.empty() : Optional.of(SyncStatus.Obstacle.ARCHIVE));
     }
 
-    /** Ends a download that is needless, complete or hopeless. */
-    private void settle(SnapshotDownload running) {
+    /** Ends a download that is no longer needed, complete, timed out or without servers. */
+    private void checkDownload(SnapshotDownload running) {
         OfferRound.Candidate candidate = running.candidate();
         if (!candidate.height().isAfter(anchor().height())) {
             download = Optional.empty();

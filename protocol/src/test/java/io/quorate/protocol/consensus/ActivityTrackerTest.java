@@ -25,7 +25,7 @@ class ActivityTrackerTest {
 
     private void hearOthers(long view) {
         for (int i = 0; i < 3; i++) {
-            activity.hear(new ValidatorIndex(i), new View(view));
+            activity.recordActivity(new ValidatorIndex(i), new View(view));
         }
     }
 
@@ -39,7 +39,7 @@ class ActivityTrackerTest {
     @Test
     void oneLateMessageIsEnough() {
         hearOthers(20);
-        activity.hear(SILENT, new View(15));
+        activity.recordActivity(SILENT, new View(15));
 
         assertThat(activity.isSilent(SILENT, new View(25))).isFalse();
         assertThat(activity.isSilent(SILENT, new View(26))).isTrue();
@@ -47,8 +47,8 @@ class ActivityTrackerTest {
 
     @Test
     void nobodyIsSilentUnlessAQuorumIsActive() {
-        activity.hear(new ValidatorIndex(0), new View(30));
-        activity.hear(new ValidatorIndex(1), new View(30));
+        activity.recordActivity(new ValidatorIndex(0), new View(30));
+        activity.recordActivity(new ValidatorIndex(1), new View(30));
 
         assertThat(activity.isSilent(SILENT, new View(31))).isFalse();
     }
@@ -56,7 +56,7 @@ class ActivityTrackerTest {
     @Test
     void afterAnAbsenceEachValidatorGetsTenViewsAgain() {
         hearOthers(100);
-        activity.listenFrom(new View(100));
+        activity.trackFrom(new View(100));
 
         assertThat(activity.isSilent(SILENT, new View(109))).isFalse();
         assertThat(activity.isSilent(SILENT, new View(110))).isTrue();
@@ -64,23 +64,23 @@ class ActivityTrackerTest {
 
     @Test
     void aLateVoteIsNewsIfItIsFiveViewsNewerThanTheLastCheckedVote() {
-        activity.hearChecked(SILENT, new View(20), new View(21));
+        activity.recordVerifiedVote(SILENT, new View(20), new View(21));
 
-        assertThat(activity.isNews(SILENT, new View(24))).isFalse();
-        assertThat(activity.isNews(SILENT, new View(25))).isTrue();
+        assertThat(activity.isHeartbeatDue(SILENT, new View(24))).isFalse();
+        assertThat(activity.isHeartbeatDue(SILENT, new View(25))).isTrue();
     }
 
     @Test
     void aRepeatedOldVoteIsNoNews() {
-        activity.hearChecked(SILENT, new View(20), new View(21));
-        activity.hearChecked(SILENT, new View(3), new View(40));
+        activity.recordVerifiedVote(SILENT, new View(20), new View(21));
+        activity.recordVerifiedVote(SILENT, new View(3), new View(40));
 
-        assertThat(activity.isNews(SILENT, new View(20))).isFalse();
+        assertThat(activity.isHeartbeatDue(SILENT, new View(20))).isFalse();
     }
 
     @Test
     void anIndexOutsideTheSetIsIgnored() {
-        activity.hear(new ValidatorIndex(4_000), new View(1));
+        activity.recordActivity(new ValidatorIndex(4_000), new View(1));
 
         assertThat(activity.isSilent(SILENT, new View(50))).isFalse();
     }

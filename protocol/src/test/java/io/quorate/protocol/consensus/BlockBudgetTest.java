@@ -43,10 +43,10 @@ class BlockBudgetTest {
     }
 
     private void propose(boolean full, Outcome outcome, int millis) {
-        propose(full ? BlockBudget.End.BUDGET : BlockBudget.End.NONE_PENDING, outcome, millis);
+        propose(full ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING, outcome, millis);
     }
 
-    private void propose(BlockBudget.End end, Outcome outcome, int millis) {
+    private void propose(BlockBudget.StopReason end, Outcome outcome, int millis) {
         view++;
         Round round = Round.of(1, view);
         budget.proposed(round, new BlockTime(1_000), end);
@@ -104,34 +104,34 @@ class BlockBudgetTest {
     void aBlockThatTheApplicationEndedCanOnlyLowerTheBudget() {
         int first = budget.transactions();
 
-        propose(BlockBudget.End.APPLICATION, Outcome.NOTARIZED, 1);
+        propose(BlockBudget.StopReason.APPLICATION, Outcome.NOTARIZED, 1);
         assertThat(budget.transactions()).isEqualTo(first);
-        propose(BlockBudget.End.APPLICATION, Outcome.NULLIFIED, 1);
+        propose(BlockBudget.StopReason.APPLICATION, Outcome.NULLIFIED, 1);
         assertThat(budget.transactions()).isEqualTo(first / 2);
     }
 
     @Test
     void blocksShrinkWhileViewsDoNotBecomeFinalAndAreAsBeforeAfterwards() {
         int usual = budget.bytes();
-        budget.follows(2);
+        budget.setOpenViews(2);
         assertThat(budget.bytes()).as("one leader may be down").isEqualTo(usual);
-        budget.follows(3);
+        budget.setOpenViews(3);
         assertThat(budget.bytes()).isEqualTo(usual / 4);
-        budget.follows(1_000);
+        budget.setOpenViews(1_000);
         assertThat(budget.bytes()).isEqualTo(usual / 64);
         proposeFull(Outcome.NOTARIZED, 1);
 
-        budget.follows(0);
+        budget.setOpenViews(0);
         assertThat(budget.bytes()).isEqualTo(usual);
     }
 
     @Test
     void aShrunkBlockThatFailsHalvesTheBudget() {
         int usual = budget.bytes();
-        budget.follows(3);
+        budget.setOpenViews(3);
         proposeFull(Outcome.NULLIFIED, 1);
 
-        budget.follows(0);
+        budget.setOpenViews(0);
         assertThat(budget.bytes()).isEqualTo(usual / 2);
     }
 }

@@ -91,7 +91,8 @@ class BlockTreeTest {
         for (int i = 0; i < 100; i++) {
             loose.add(added(block(12 + i, samples.blockId())));
         }
-        assertThat(heldBytes()).isBetween(BlockTree.LOOSE_BYTES / 2, BlockTree.LOOSE_BYTES + 3_000_000);
+        assertThat(heldBytes())
+                .isBetween(BlockTree.MAX_UNREFERENCED_BYTES / 2, BlockTree.MAX_UNREFERENCED_BYTES + 3_000_000);
         assertThat(tree.holds(loose.get(0).id())).isFalse();
         assertThat(tree.holds(loose.get(99).id())).isTrue();
     }
@@ -109,7 +110,7 @@ class BlockTreeTest {
             tree.add(CheckedBlock.good(block(12 + i, samples.blockId())));
         }
         assertThat(below).allMatch(block -> tree.holds(block.id()));
-        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.LIMIT_BYTES);
+        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.MAX_BYTES);
     }
 
     /** A replica that is behind receives the certificate first, then its block, then the block's ancestors. */
@@ -142,7 +143,7 @@ class BlockTreeTest {
             certified.add(block);
             tree.add(CheckedBlock.good(block));
         }
-        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.LIMIT_BYTES);
+        assertThat(heldBytes()).isLessThanOrEqualTo(BlockTree.MAX_BYTES);
         assertThat(tree.holds(certified.get(0).id())).isTrue();
         assertThat(tree.holds(certified.get(79).id())).isFalse();
     }
@@ -154,7 +155,7 @@ class BlockTreeTest {
         for (int i = 0; i < 80; i++) {
             voted.add(voted(added(block(11, head.id()))));
         }
-        assertThat(heldBytes()).isBetween(BlockTree.LIMIT_BYTES / 2, BlockTree.LIMIT_BYTES);
+        assertThat(heldBytes()).isBetween(BlockTree.MAX_BYTES / 2, BlockTree.MAX_BYTES);
         assertThat(tree.holds(voted.get(0).id())).isFalse();
 
         certified(voted.get(79));
@@ -180,14 +181,14 @@ class BlockTreeTest {
     void executionResultsCountTowardsTheLimit() {
         Block parent = head;
         int executed = 0;
-        while (!tree.isLong(parent)) {
+        while (!tree.isBacklogged(parent)) {
             parent = block(parent.height().number() + 1, parent.id(), List.of());
             tree.addExecuted(parent, result());
             executed++;
         }
-        assertThat(executed).isEqualTo((int) (BlockTree.LIMIT_BYTES / 2 / RESULT.length));
+        assertThat(executed).isEqualTo((int) (BlockTree.MAX_BYTES / 2 / RESULT.length));
         tree.advance(tree.path(parent.id()).blocks().get(0));
-        assertThat(tree.isLong(parent)).as("final blocks don't count").isFalse();
+        assertThat(tree.isBacklogged(parent)).as("final blocks don't count").isFalse();
     }
 
     @Test
@@ -210,15 +211,15 @@ class BlockTreeTest {
     @Test
     void anEmptyBlockAlwaysFitsOnCertifiedBlocks() {
         BlockId parent = head.id();
-        for (int i = 0; i < BlockTree.LIMIT + 100; i++) {
+        for (int i = 0; i < BlockTree.MAX_UNCERTIFIED_BLOCKS + 100; i++) {
             parent = certified(added(block(11 + i, parent, List.of()))).id();
         }
-        assertThat(tree.path(parent).blocks()).hasSize(BlockTree.LIMIT + 100);
+        assertThat(tree.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
         // After a restart the journal restores blocks before their certificates.
         BlockTree again = new BlockTree(unused(), key -> Optional.empty(), head, journaled::add);
         blocks().forEach(again::restore);
-        assertThat(again.path(parent).blocks()).hasSize(BlockTree.LIMIT + 100);
+        assertThat(again.path(parent).blocks()).hasSize(BlockTree.MAX_UNCERTIFIED_BLOCKS + 100);
 
         Block voted = voted(added(block(12, samples.blockId(), List.of())));
         added(block(13, samples.blockId(), List.of()));
@@ -277,11 +278,11 @@ class BlockTreeTest {
             behind.keep(block.id(), new View(100 + i), Reason.CERTIFIED);
             behind.add(CheckedBlock.good(block));
         }
-        long before = behind.looks();
-        for (long bytes = 0; bytes < 2 * BlockTree.LIMIT_BYTES; bytes += RESULT.length) {
+        long before = behind.lookups();
+        for (long bytes = 0; bytes < 2 * BlockTree.MAX_BYTES; bytes += RESULT.length) {
             behind.addExecuted(block(11, head.id(), List.of()), result());
         }
-        return behind.looks() - before;
+        return behind.lookups() - before;
     }
 
     private long lookupsWhileCatchingUp(int live) {
@@ -301,7 +302,7 @@ class BlockTreeTest {
             behind.add(CheckedBlock.good(block));
             behind.path(parent);
         }
-        long before = behind.looks();
+        long before = behind.lookups();
         for (Block block : gap) {
             behind.keep(block.id(), new View(block.height().number()), Reason.CERTIFIED);
             behind.add(CheckedBlock.good(block));
@@ -316,7 +317,7 @@ class BlockTreeTest {
                 assertThat(behind.path(parent).blocks()).isEmpty();
             }
         }
-        return behind.looks() - before;
+        return behind.lookups() - before;
     }
 
     /** Such blocks never fall below the head. They once made all leaders propose empty blocks for good. */
@@ -327,7 +328,7 @@ class BlockTreeTest {
             far.add(added(block(1L << 60, samples.blockId())));
             tree.keep(far.get(view - 1).id(), new View(view), Reason.PROPOSED);
         }
-        assertThat(tree.isLong(head)).isFalse();
+        assertThat(tree.isBacklogged(head)).isFalse();
 
         tree.decided(new View(39));
         for (int i = 0; i < 40; i++) {

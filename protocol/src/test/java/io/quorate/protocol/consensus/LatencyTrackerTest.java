@@ -31,7 +31,8 @@ class LatencyTrackerTest {
         view++;
         View finalized = new View(Math.max(0, view - 1));
         View entered = new View(finalized.number() + (k == 0 ? 1 : 3 + k));
-        latency.begin(new View(view), new TimeoutPolicy(latency.delta()).waits(entered, finalized), new BlockTime(now));
+        latency.begin(
+                new View(view), new TimeoutPolicy(latency.delta()).timeouts(entered, finalized), new BlockTime(now));
     }
 
     private LatencyTrackerTest views(int count, long delayMillis) {
@@ -107,8 +108,8 @@ class LatencyTrackerTest {
     void hastenedTimersMeasureFromTheirEarlierStart() {
         view++;
         latency.begin(
-                new View(view), new TimeoutPolicy(DELTA).waits(new View(1), View.ZERO), new BlockTime(now + 1_000));
-        latency.hasten(new View(view), new BlockTime(now));
+                new View(view), new TimeoutPolicy(DELTA).timeouts(new View(1), View.ZERO), new BlockTime(now + 1_000));
+        latency.startEarly(new View(view), new BlockTime(now));
         latency.notarized(new View(view), new BlockTime(now + 600));
         latency.finalized(new View(view), nullified -> false);
         assertThat(latency.delta()).isEqualTo(Duration.ofMillis(450));

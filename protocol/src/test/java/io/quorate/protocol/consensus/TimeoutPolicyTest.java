@@ -15,12 +15,13 @@ class TimeoutPolicyTest {
     @ParameterizedTest
     @CsvSource({"1, 0, 0", "3, 0, 0", "4, 0, 1", "10, 0, 7", "10, 9, 0", "10, 6, 1", "10, 10, 0", "10, 12, 0"})
     void timeoutsGrowFromTheFourthViewAfterFinality(long entered, long finalized, long k) {
-        assertThat(TimeoutPolicy.k(new View(entered), new View(finalized))).isEqualTo(k);
+        assertThat(TimeoutPolicy.backoffExponent(new View(entered), new View(finalized)))
+                .isEqualTo(k);
     }
 
     @Test
     void timeoutsKeepTheirBaseWhileViewsAreFinalized() {
-        TimeoutPolicy.Waits waits = POLICY.waits(new View(8), new View(7));
+        TimeoutPolicy.Timeouts waits = POLICY.timeouts(new View(8), new View(7));
         assertThat(waits.leader()).isEqualTo(Duration.ofMillis(500));
         assertThat(waits.view()).isEqualTo(Duration.ofMillis(750));
         assertThat(waits.between()).isEqualTo(Duration.ofMillis(250));
@@ -28,29 +29,29 @@ class TimeoutPolicyTest {
 
     @Test
     void eachFurtherViewWithoutFinalityLengthensTimeoutsByHalf() {
-        assertThat(POLICY.waits(new View(4), View.ZERO).view()).isEqualTo(Duration.ofMillis(1_125));
-        assertThat(POLICY.waits(new View(5), View.ZERO).view()).isEqualTo(Duration.ofNanos(1_687_500_000));
-        assertThat(POLICY.waits(new View(7), View.ZERO).leader()).isEqualTo(Duration.ofNanos(2_531_250_000L));
+        assertThat(POLICY.timeouts(new View(4), View.ZERO).view()).isEqualTo(Duration.ofMillis(1_125));
+        assertThat(POLICY.timeouts(new View(5), View.ZERO).view()).isEqualTo(Duration.ofNanos(1_687_500_000));
+        assertThat(POLICY.timeouts(new View(7), View.ZERO).leader()).isEqualTo(Duration.ofNanos(2_531_250_000L));
     }
 
     @Test
     void noTimeoutIsLongerThanThirtySeconds() {
         for (long view : new long[] {13, 20, 60, 63, 64, 1_000, Long.MAX_VALUE}) {
-            assertThat(POLICY.waits(new View(view), View.ZERO).view())
+            assertThat(POLICY.timeouts(new View(view), View.ZERO).view())
                     .as("view %d", view)
                     .isEqualTo(Duration.ofSeconds(30));
         }
         assertThat(new TimeoutPolicy(Duration.ofMillis(1))
-                        .waits(new View(Long.MAX_VALUE), View.ZERO)
+                        .timeouts(new View(Long.MAX_VALUE), View.ZERO)
                         .between())
                 .isEqualTo(Duration.ofSeconds(30));
     }
 
     @Test
     void timeoutsNeverShrinkWhileViewsFail() {
-        TimeoutPolicy.Waits before = POLICY.waits(new View(1), View.ZERO);
+        TimeoutPolicy.Timeouts before = POLICY.timeouts(new View(1), View.ZERO);
         for (long view = 2; view < 100; view++) {
-            TimeoutPolicy.Waits now = POLICY.waits(new View(view), View.ZERO);
+            TimeoutPolicy.Timeouts now = POLICY.timeouts(new View(view), View.ZERO);
             assertThat(now.leader()).isGreaterThanOrEqualTo(before.leader());
             assertThat(now.view()).isGreaterThanOrEqualTo(now.leader());
             assertThat(now.between()).isGreaterThanOrEqualTo(before.between());

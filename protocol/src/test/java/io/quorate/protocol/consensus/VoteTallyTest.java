@@ -64,7 +64,7 @@ class VoteTallyTest {
         VoteTally tally = tally(1, 1, 1);
         tally.add(vote(0, RED));
 
-        assertThat(tally.add(vote(0, RED))).isInstanceOf(Outcome.Repeated.class);
+        assertThat(tally.add(vote(0, RED))).isInstanceOf(Outcome.Duplicate.class);
         assertThat(tally.holdings().get(0).voters().count()).isEqualTo(1);
     }
 
@@ -83,7 +83,7 @@ class VoteTallyTest {
         tally.add(vote(0, RED));
 
         assertThat(tally.add(vote(0, BLUE))).isInstanceOf(Outcome.Counted.class);
-        assertThat(tally.add(vote(0, RED_ELSEWHERE))).isInstanceOf(Outcome.Surplus.class);
+        assertThat(tally.add(vote(0, RED_ELSEWHERE))).isInstanceOf(Outcome.OverLimit.class);
         assertThat(tally.add(vote(0, RED.as(VoteKind.FINALIZE)))).isInstanceOf(Outcome.Counted.class);
         assertThat(tally.add(vote(1, RED_ELSEWHERE))).isInstanceOf(Outcome.Counted.class);
     }

@@ -113,14 +113,14 @@ class EvidencePoolTest {
 
     @Test
     void collusionsEvictOtherEvidenceButOnlyUpToTheirShare() {
-        IntStream.range(0, EvidencePool.LIMIT).forEach(i -> pool.add(equivocation(i, 1, 1)));
+        IntStream.range(0, EvidencePool.CAPACITY).forEach(i -> pool.add(equivocation(i, 1, 1)));
         for (int i = 0; i < 20; i++) {
             pool.add(collusion(1, 1, 2 * i, 2 * i + 1));
         }
-        assertThat(pool.size()).isEqualTo(EvidencePool.LIMIT);
+        assertThat(pool.size()).isEqualTo(EvidencePool.CAPACITY);
         assertThat(pool.all())
                 .filteredOn(evidence -> evidence.misbehaviour() == Misbehaviour.COLLUSION)
-                .hasSize(EvidencePool.SHARE);
+                .hasSize(EvidencePool.QUOTA);
     }
 
     @Test
@@ -128,7 +128,7 @@ class EvidencePoolTest {
         for (int view = 1; view < 100; view++) {
             pool.add(invalidProposal(1, 1, view));
         }
-        assertThat(pool.size()).isEqualTo(EvidencePool.SHARE);
+        assertThat(pool.size()).isEqualTo(EvidencePool.QUOTA);
         assertThat(pool.add(invalidProposal(2, 1, 1))).isTrue();
         assertThat(pool.add(equivocation(1, 1, 1))).isTrue();
     }
@@ -139,8 +139,8 @@ class EvidencePoolTest {
         pool.add(old);
         Evidence newest = invalidProposal(1, 1, 1);
         pool.add(newest);
-        IntStream.range(2, EvidencePool.LIMIT).forEach(i -> pool.add(equivocation(i, 1, 1)));
-        assertThat(pool.size()).isEqualTo(EvidencePool.LIMIT);
+        IntStream.range(2, EvidencePool.CAPACITY).forEach(i -> pool.add(equivocation(i, 1, 1)));
+        assertThat(pool.size()).isEqualTo(EvidencePool.CAPACITY);
 
         assertThat(pool.add(invalidProposal(2_000, 1, 1))).isFalse();
         assertThat(pool.add(equivocation(2_000, 1, 1))).isTrue();
@@ -148,7 +148,7 @@ class EvidencePoolTest {
         assertThat(pool.contains(Offence.of(old).get(0))).isTrue();
         assertThat(pool.add(equivocation(2_001, 1, 1))).isTrue();
         assertThat(pool.add(equivocation(2_002, 1, 1))).isFalse();
-        assertThat(pool.size()).isEqualTo(EvidencePool.LIMIT);
+        assertThat(pool.size()).isEqualTo(EvidencePool.CAPACITY);
     }
 
     @Test
@@ -169,7 +169,7 @@ class EvidencePoolTest {
 
     @Test
     void aTickSubmitsALimitedNumberOfPieces() {
-        for (int i = 0; i < 2 * EvidencePool.AT_ONCE; i++) {
+        for (int i = 0; i < 2 * EvidencePool.MAX_SUBMISSIONS_PER_TICK; i++) {
             pool.add(equivocation(i, 1, 5));
         }
         List<Evidence> submitted = new ArrayList<>();
@@ -179,7 +179,8 @@ class EvidencePoolTest {
             sizes.add(due.size());
             submitted.addAll(due);
         }
-        assertThat(sizes).containsExactly(EvidencePool.AT_ONCE, EvidencePool.AT_ONCE, 0);
+        assertThat(sizes)
+                .containsExactly(EvidencePool.MAX_SUBMISSIONS_PER_TICK, EvidencePool.MAX_SUBMISSIONS_PER_TICK, 0);
         assertThat(submitted).containsExactlyElementsOf(pool.all());
     }
 
@@ -188,7 +189,7 @@ class EvidencePoolTest {
         Evidence evidence = equivocation(3, 1, 5);
         pool.add(evidence);
         int submitted = 0;
-        for (int tick = 0; tick < EvidencePool.TURN_TICKS * EvidencePool.TURNS + EvidencePool.AGAIN_TICKS; tick++) {
+        for (int tick = 0; tick < EvidencePool.TURN_TICKS * EvidencePool.TURNS + EvidencePool.RESUBMIT_TICKS; tick++) {
             submitted += pool.due(Optional.empty(), 4).size();
         }
         assertThat(submitted).isEqualTo(1);

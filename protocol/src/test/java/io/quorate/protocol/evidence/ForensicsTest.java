@@ -116,7 +116,7 @@ class ForensicsTest {
     void validatorsThatFinalizedAndNullifiedOneViewAreNamed() {
         Report report = examine(new Disk(finalization(3, 1, 0, 1, 2)), new Disk(nullification(3, 1, 2, 3)));
         assertThat(named(report)).containsExactly(SIGNERS.get(1), SIGNERS.get(2));
-        assertThat(report.namesAThird()).isTrue();
+        assertThat(report.implicatesOneThird()).isTrue();
     }
 
     @Test
@@ -126,14 +126,14 @@ class ForensicsTest {
                 new Disk(certificate(Subject.notarize(round, View.ZERO, id(1)), 0, 1, 3)),
                 new Disk(certificate(Subject.notarize(round, View.ZERO, id(2)), 1, 2, 3)));
         assertThat(named(report)).containsExactly(SIGNERS.get(1), SIGNERS.get(3));
-        assertThat(report.namesAThird()).isTrue();
+        assertThat(report.implicatesOneThird()).isTrue();
     }
 
     @Test
     void certificatesWithoutAQuorumNameNobody() {
         Report report = examine(new Disk(finalization(3, 1, 0, 1, 2)), new Disk(nullification(3, 1, 2)));
         assertThat(report.findings()).isEmpty();
-        assertThat(report.namesAThird()).isFalse();
+        assertThat(report.implicatesOneThird()).isFalse();
     }
 
     @Test
@@ -143,7 +143,7 @@ class ForensicsTest {
                 new Disk(certificate(Subject.notarize(round, View.ZERO, id(1)), 0, 1, 2), finalization(3, 4, 0, 1, 2)),
                 new Disk(nullification(2, 1, 2, 3), finalization(3, 4, 1, 2, 3)));
         assertThat(report.findings()).isEmpty();
-        assertThat(report.namesAThird()).isFalse();
+        assertThat(report.implicatesOneThird()).isFalse();
     }
 
     @Test

@@ -243,7 +243,7 @@ class CatchUpTest {
     }
 
     private void deliver(Block block, long head) {
-        catchUp.keep(Verified.vouchedFor(CheckedBlock.good(block)), block(head));
+        catchUp.keep(Verified.trusted(CheckedBlock.good(block)), block(head));
         catchUp.onDelivered(block, new Height(head), false);
     }
 

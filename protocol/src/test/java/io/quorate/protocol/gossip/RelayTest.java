@@ -52,7 +52,7 @@ class RelayTest {
     @Test
     void afterTheDelayACertificateIsRelayedOnceToPeersThatLackIt() {
         relay.add(nullification(1));
-        peers.recordShown(B, nullification(1).subject());
+        peers.recordHasCertificate(B, nullification(1).subject());
 
         fire();
         fire();

@@ -19,7 +19,7 @@ class ServingQuotaTest {
     private long serveGreedy() {
         long served = 0;
         for (PeerId peer : greedy) {
-            while (quota.take(peer, false, 0)) {
+            while (quota.tryCharge(peer, false, 0)) {
                 quota.charge(peer, false, ANSWER);
                 served += ANSWER;
             }
@@ -32,7 +32,7 @@ class ServingQuotaTest {
         long one = 0;
         ServingQuota singleQuota = new ServingQuota();
         for (int tick = 0; tick < TICKS; tick++) {
-            while (singleQuota.take(greedy.get(0), false, 0)) {
+            while (singleQuota.tryCharge(greedy.get(0), false, 0)) {
                 singleQuota.charge(greedy.get(0), false, ANSWER);
                 one += ANSWER;
             }
@@ -55,9 +55,11 @@ class ServingQuotaTest {
         settle(modest);
         for (int tick = 0; tick < TICKS; tick++) {
             serveGreedy();
-            assertThat(quota.take(modest, false, 4 * 1024)).as("tick " + tick).isTrue();
+            assertThat(quota.tryCharge(modest, false, 4 * 1024))
+                    .as("tick " + tick)
+                    .isTrue();
             for (int i = 0; i < 8; i++) {
-                assertThat(quota.take(validator, true, ANSWER)).isTrue();
+                assertThat(quota.tryCharge(validator, true, ANSWER)).isTrue();
             }
             quota.refill(peer -> true);
         }
@@ -70,9 +72,11 @@ class ServingQuotaTest {
         long fresh = 0;
         for (int tick = 0; tick < TICKS; tick++) {
             for (int i = 0; i < 25; i++) {
-                fresh += quota.take(new PeerId(tick + "/" + i), false, ANSWER) ? ANSWER : 0;
+                fresh += quota.tryCharge(new PeerId(tick + "/" + i), false, ANSWER) ? ANSWER : 0;
             }
-            assertThat(quota.take(follower, false, ANSWER)).as("tick " + tick).isTrue();
+            assertThat(quota.tryCharge(follower, false, ANSWER))
+                    .as("tick " + tick)
+                    .isTrue();
             quota.refill(follower::equals);
         }
 
@@ -80,8 +84,8 @@ class ServingQuotaTest {
     }
 
     private void settle(PeerId stranger) {
-        quota.take(stranger, false, 0);
-        for (int tick = 0; tick < ServingQuota.NEWCOMER_TICKS; tick++) {
+        quota.tryCharge(stranger, false, 0);
+        for (int tick = 0; tick < ServingQuota.PROBATION_TICKS; tick++) {
             quota.refill(peer -> true);
         }
     }

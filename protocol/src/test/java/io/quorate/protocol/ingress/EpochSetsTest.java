@@ -38,7 +38,7 @@ class EpochSetsTest {
 
     @Test
     void aDayOfTwentySecondEpochsFits() {
-        assertThat(EpochSets.LIMIT).isGreaterThan(24 * 3_600 / 20 + 2);
+        assertThat(EpochSets.MAX_EPOCHS).isGreaterThan(24 * 3_600 / 20 + 2);
         EpochSets sets = EpochSets.of(new Epoch(1), set(4, 1, 1));
         for (int epoch = 2; epoch <= 300; epoch++) {
             sets = sets.with(new Epoch(epoch), set(4, 1, 1 + epoch % 7));
@@ -52,7 +52,7 @@ class EpochSetsTest {
         for (int epoch = 2; epoch <= 120; epoch++) {
             sets = sets.with(new Epoch(epoch), set(1_000, epoch, 1));
         }
-        assertThat(sets.earliest()).isEqualTo(new Epoch(120 - EpochSets.MEMBERS / 1_000 + 1));
+        assertThat(sets.earliest()).isEqualTo(new Epoch(120 - EpochSets.MAX_MEMBERS / 1_000 + 1));
         assertThat(sets.latest()).isEqualTo(new Epoch(120));
     }
 }

@@ -40,10 +40,10 @@ class HeldMessagesTest {
     @Test
     void aPeerThatFillsTheBufferEvictsItsOwnMessages() {
         assertThat(add(CHARLIE, 10, 500)).isZero();
-        assertThat(add(BOB, 5_000, 500)).isEqualTo(5_010 - HeldMessages.MESSAGES);
+        assertThat(add(BOB, 5_000, 500)).isEqualTo(5_010 - HeldMessages.MAX_MESSAGES);
         assertThat(add(DAVE, 10, 500)).isEqualTo(10);
 
-        assertThat(held.count()).isEqualTo(HeldMessages.MESSAGES);
+        assertThat(held.count()).isEqualTo(HeldMessages.MAX_MESSAGES);
         List<Held> all = held.takeAll();
         assertThat(from(CHARLIE, all)).hasSize(10);
         assertThat(from(DAVE, all)).hasSize(10);

@@ -28,7 +28,7 @@ class PeerRateLimiterTest {
     private static final Message SMALL = new Message.VoteRequest(Round.of(1, 1));
 
     private static final Duration DELTA = Duration.ofMillis(250);
-    private static final int REPEAT_BURST = 60 * PeerRateLimiter.repeats(DELTA);
+    private static final int REPEAT_BURST = 60 * PeerRateLimiter.duplicatesPerSecond(DELTA);
 
     private record Charge(PeerId peer, PeerFault peerFault) {}
 
@@ -59,7 +59,7 @@ class PeerRateLimiterTest {
     private int accepted(PeerId peer, int messages, Message message) {
         int accepted = 0;
         for (int i = 0; i < messages; i++) {
-            accepted += rateLimiter.take(peer, message) ? 1 : 0;
+            accepted += rateLimiter.admit(peer, message) ? 1 : 0;
         }
         return accepted;
     }
@@ -126,7 +126,7 @@ class PeerRateLimiterTest {
 
     @Test
     void anUnrequestedBlockIsPenalized() {
-        assertThat(rateLimiter.take(BOB, block(1))).isFalse();
+        assertThat(rateLimiter.admit(BOB, block(1))).isFalse();
         assertThat(charges).containsExactly(new Charge(BOB, PeerFault.UNREQUESTED));
     }
 
@@ -138,17 +138,17 @@ class PeerRateLimiterTest {
     void lateAnswersToRequestsMadeBeforeARestartAreNotPenalized() {
         PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, DELTA, () -> finalized, true);
         for (int i = 0; i < PeerRateLimiter.BURST; i++) {
-            assertThat(restarted.take(BOB, block(1))).isFalse();
+            assertThat(restarted.admit(BOB, block(1))).isFalse();
         }
         assertThat(charges).isEmpty();
 
-        for (int i = 0; i < PeerRateLimiter.STEP; i++) {
-            restarted.take(BOB, block(1));
+        for (int i = 0; i < PeerRateLimiter.DROPS_PER_PENALTY; i++) {
+            restarted.admit(BOB, block(1));
         }
         assertThat(charges).containsExactly(new Charge(BOB, PeerFault.FLOOD));
 
-        advance(PeerRateLimiter.LATE);
-        restarted.take(CHARLIE, block(1));
+        advance(PeerRateLimiter.RESTART_GRACE_PERIOD);
+        restarted.admit(CHARLIE, block(1));
         assertThat(charges).endsWith(new Charge(CHARLIE, PeerFault.UNREQUESTED));
     }
 
@@ -160,12 +160,12 @@ class PeerRateLimiterTest {
     void aLateAnswerDoesNotUseUpANewRequest() {
         PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, DELTA, () -> finalized, true);
         restarted.send(BOB, new Message.BlockRequest(block(1).block().id()));
-        assertThat(restarted.take(BOB, block(1))).isTrue();
+        assertThat(restarted.admit(BOB, block(1))).isTrue();
         advance(Duration.ofMinutes(1));
 
-        restarted.take(BOB, block(1));
+        restarted.admit(BOB, block(1));
         assertThat(charges).isEmpty();
-        restarted.take(BOB, block(1));
+        restarted.admit(BOB, block(1));
         assertThat(charges).containsExactly(new Charge(BOB, PeerFault.UNREQUESTED));
     }
 
@@ -182,7 +182,7 @@ class PeerRateLimiterTest {
         assertThat(charges).isEmpty();
         assertThat(sent).hasSize(3);
 
-        assertThat(rateLimiter.take(BOB, block(1))).isFalse();
+        assertThat(rateLimiter.admit(BOB, block(1))).isFalse();
         assertThat(charges).containsExactly(new Charge(BOB, PeerFault.UNREQUESTED));
     }
 
@@ -209,7 +209,7 @@ class PeerRateLimiterTest {
         long bytes = 0;
         for (Message.BlockResponse response : large) {
             int size = response.block().header().bodySize();
-            assertThat(rateLimiter.take(BOB, response)).isEqualTo(bytes < Message.RangeRequest.MAX_BYTES);
+            assertThat(rateLimiter.admit(BOB, response)).isEqualTo(bytes < Message.RangeRequest.MAX_BYTES);
             bytes += size;
         }
         assertThat(bytes).isGreaterThan(2 * Message.RangeRequest.MAX_BYTES);
@@ -245,7 +245,7 @@ class PeerRateLimiterTest {
         Round old = Round.of(1, 1_000 - DuplicateLimiter.VIEWS_BEHIND - 1);
 
         assertThat(acceptedVotes(BOB, REPEAT_BURST + 2_000, old))
-                .isEqualTo(100 * DuplicateLimiter.TIMES + REPEAT_BURST);
+                .isEqualTo(100 * DuplicateLimiter.MAX_DUPLICATES + REPEAT_BURST);
 
         assertThat(charges.size()).isGreaterThan(2);
         assertThat(charges).containsOnly(new Charge(BOB, PeerFault.REPLAY));
@@ -263,7 +263,7 @@ class PeerRateLimiterTest {
 
         assertThat(acceptedVotes(BOB, 1_000, old))
                 .as("its messages are forgotten, its used allowance is not")
-                .isEqualTo(100 * DuplicateLimiter.TIMES);
+                .isEqualTo(100 * DuplicateLimiter.MAX_DUPLICATES);
         assertThat(charges).isNotEmpty();
     }
 
@@ -271,7 +271,7 @@ class PeerRateLimiterTest {
     @Test
     void replaysOfMoreMessagesThanAreRememberedAreNotDetected() {
         for (int round = 0; round < 10; round++) {
-            for (int view = 1; view <= DuplicateLimiter.KEPT + 1; view++) {
+            for (int view = 1; view <= DuplicateLimiter.CAPACITY + 1; view++) {
                 accepted(BOB, 1, vote(Round.of(1, 1 + view % 900), view / 900));
             }
         }
@@ -319,7 +319,7 @@ class PeerRateLimiterTest {
         PeerRateLimiter quick =
                 new PeerRateLimiter(new Recording(), () -> nanos, Duration.ofMillis(20), () -> finalized, false);
         for (int i = 0; i < 20 * (82 + 100); i++) {
-            assertThat(quick.take(BOB, vote(Round.of(1, 1), i % 2))).isTrue();
+            assertThat(quick.admit(BOB, vote(Round.of(1, 1), i % 2))).isTrue();
         }
         assertThat(charges).isEmpty();
     }
@@ -328,16 +328,16 @@ class PeerRateLimiterTest {
     void theOldestPeersAreForgottenAfterManyNewOnes() {
         accepted(BOB, PeerRateLimiter.BURST, SMALL);
         for (int i = 0; i < 2_000; i++) {
-            rateLimiter.take(new PeerId("peer" + i), SMALL);
+            rateLimiter.admit(new PeerId("peer" + i), SMALL);
         }
-        assertThat(rateLimiter.take(BOB, SMALL)).isTrue();
+        assertThat(rateLimiter.admit(BOB, SMALL)).isTrue();
     }
 
     @Test
     void strangersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
         rateLimiter.send(BOB, new Message.RangeRequest(new Height(1), 8));
         for (int i = 0; i < 2_000; i++) {
-            rateLimiter.take(new PeerId("peer" + i), SMALL);
+            rateLimiter.admit(new PeerId("peer" + i), SMALL);
             rateLimiter.forget(new PeerId("peer" + i));
         }
 

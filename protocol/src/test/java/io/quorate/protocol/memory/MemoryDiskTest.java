@@ -58,7 +58,7 @@ class MemoryDiskTest {
 
     @Test
     void aDamagedRecordIsNeverReturned() {
-        disk.rot();
+        disk.corrupt();
         assertThatThrownBy(() -> journal.recover(entry -> {})).isInstanceOf(StorageException.class);
     }
 }

@@ -48,7 +48,7 @@ class MempoolTest {
     void aKnownTransactionKeepsItsPlace() {
         Mempool mempool = mempool(10, 10);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(mempool.add(Verified.vouchedFor(given.get(0)), Optional.empty(), 9))
+        assertThat(mempool.add(Verified.trusted(given.get(0)), Optional.empty(), 9))
                 .isEqualTo(new Admission.Known());
         assertThat(all(mempool)).isEqualTo(given);
         assertThat(mempool.contains(given.get(1).id())).isTrue();
@@ -58,7 +58,7 @@ class MempoolTest {
 
     private Transaction add(Mempool mempool, Optional<PeerId> from) {
         Transaction transaction = samples.transaction();
-        assertThat(mempool.add(Verified.vouchedFor(transaction), from, 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(transaction), from, 0)).isEqualTo(new Admission.Added());
         return transaction;
     }
 
@@ -75,7 +75,7 @@ class MempoolTest {
         add(mempool, eve);
         add(mempool, eve);
         add(mempool, eve);
-        assertThat(code(mempool.add(Verified.vouchedFor(samples.transaction()), eve, 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), eve, 0)))
                 .isEqualTo("MEMPOOL_FULL");
 
         Transaction client = add(mempool, Optional.empty());
@@ -86,7 +86,7 @@ class MempoolTest {
                 .hasSize(4);
         Transaction second = add(mempool, Optional.empty());
         assertThat(all(mempool)).containsExactly(first, client, other, second);
-        assertThat(code(mempool.add(Verified.vouchedFor(samples.transaction()), eve, 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), eve, 0)))
                 .as("clients' transactions are not dropped")
                 .isEqualTo("MEMPOOL_FULL");
     }
@@ -126,12 +126,12 @@ class MempoolTest {
     void aFullMempoolRefusesNewTransactions() {
         Mempool mempool = mempool(3, 3);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(code(mempool.add(Verified.vouchedFor(samples.transaction()), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
         assertThat(all(mempool)).isEqualTo(given);
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.vouchedFor(samples.transaction()), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction()), Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -142,28 +142,28 @@ class MempoolTest {
                 new MempoolConfig(10_000, 64 << 20, 10_000),
                 transaction -> transaction.operations().size() == 1);
         List<Transaction> given = new ArrayList<>();
-        for (int i = 0; i < Mempool.SENDER_ACCUSATIONS; i++) {
+        for (int i = 0; i < Mempool.MAX_EVIDENCE_PER_SENDER; i++) {
             given.add(accusation(accuser, i));
-            assertThat(mempool.add(Verified.vouchedFor(given.get(i)), Optional.empty(), 0))
+            assertThat(mempool.add(Verified.trusted(given.get(i)), Optional.empty(), 0))
                     .isEqualTo(new Admission.Added());
         }
         Transaction more = accusation(accuser, 1_000);
-        assertThat(code(mempool.add(Verified.vouchedFor(more), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(more), Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
 
-        while (mempool.count() < Mempool.ACCUSATIONS) {
+        while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
-                            Verified.vouchedFor(accusation(samples.transaction().sender(), 0)), Optional.empty(), 0))
+                            Verified.trusted(accusation(samples.transaction().sender(), 0)), Optional.empty(), 0))
                     .isEqualTo(new Admission.Added());
         }
         Transaction another = accusation(samples.transaction().sender(), 0);
-        assertThat(code(mempool.add(Verified.vouchedFor(another), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(another), Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
-        assertThat(mempool.add(Verified.vouchedFor(ordinary(accuser)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.vouchedFor(more), Optional.empty(), 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(more), Optional.empty(), 0)).isEqualTo(new Admission.Added());
     }
 
     private Transaction accusation(PublicKey sender, int salt) {
@@ -184,14 +184,13 @@ class MempoolTest {
     void bytesAreLimitedToo() {
         Mempool mempool = new Mempool(new MempoolConfig(1_000, Transaction.MAX_BYTES, 1_000), MempoolTest::accuses);
         int admitted = 0;
-        while (mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
                 instanceof Admission.Added) {
             admitted++;
         }
         assertThat(admitted).isBetween(3, 13);
         assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
-        assertThat(code(mempool.add(
-                        Verified.vouchedFor(samples.transaction(bela, 1, 60_000 / 3)), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
     }
 
@@ -199,15 +198,15 @@ class MempoolTest {
     void aSenderIsLimitedToItsShareOfTransactions() {
         Mempool mempool = mempool(10, 2);
         Transaction first = samples.transaction(anna, 1, 1);
-        mempool.add(Verified.vouchedFor(first), Optional.empty(), 0);
-        mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 1)), Optional.empty(), 0);
-        assertThat(code(mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 1)), Optional.empty(), 0)))
+        mempool.add(Verified.trusted(first), Optional.empty(), 0);
+        mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0);
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
-        assertThat(mempool.add(Verified.vouchedFor(samples.transaction(bela, 1, 1)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(first.id()));
-        assertThat(mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 1)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -219,14 +218,14 @@ class MempoolTest {
                 .isEqualTo(Transaction.MAX_BYTES);
 
         Mempool mempool = new Mempool(new MempoolConfig(100, 4L * Transaction.MAX_BYTES, 25), MempoolTest::accuses);
-        while (mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
                 instanceof Admission.Added) {
             assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
         }
         assertThat(mempool.count()).isLessThan(25);
-        assertThat(code(mempool.add(Verified.vouchedFor(samples.transaction(anna, 1, 20_000)), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 20_000)), Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
-        assertThat(mempool.add(Verified.vouchedFor(samples.transaction(bela, 1, 20_000)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -235,8 +234,8 @@ class MempoolTest {
         Mempool mempool = mempool(10, 10);
         Transaction late = samples.transaction(anna, 200, 1);
         Transaction soon = samples.transaction(anna, 100, 1);
-        mempool.add(Verified.vouchedFor(late), Optional.empty(), 0);
-        mempool.add(Verified.vouchedFor(soon), Optional.empty(), 0);
+        mempool.add(Verified.trusted(late), Optional.empty(), 0);
+        mempool.add(Verified.trusted(soon), Optional.empty(), 0);
         assertThat(mempool.dropExpired(new BlockTime(100))).isEmpty();
         assertThat(mempool.dropExpired(new BlockTime(101))).containsExactly(soon.id());
         assertThat(all(mempool)).containsExactly(late);
@@ -247,7 +246,7 @@ class MempoolTest {
         Mempool mempool = mempool(100, 100);
         List<Transaction> given = addAll(mempool, 100);
         AtomicInteger asked = new AtomicInteger();
-        Iterator<Verified<Transaction>> oldest = mempool.inTurn(transaction -> {
+        Iterator<Verified<Transaction>> oldest = mempool.inFairOrder(transaction -> {
                     asked.incrementAndGet();
                     return transaction.equals(given.get(1));
                 })
@@ -273,9 +272,9 @@ class MempoolTest {
         Transaction inSeven = samples.transaction();
         Transaction inEight = samples.transaction();
         Transaction inNine = samples.transaction();
-        mempool.add(Verified.vouchedFor(inSeven), Optional.empty(), 7);
-        mempool.add(Verified.vouchedFor(inEight), Optional.empty(), 8);
-        mempool.add(Verified.vouchedFor(inNine), Optional.empty(), 9);
+        mempool.add(Verified.trusted(inSeven), Optional.empty(), 7);
+        mempool.add(Verified.trusted(inEight), Optional.empty(), 8);
+        mempool.add(Verified.trusted(inNine), Optional.empty(), 9);
         assertThat(values(mempool.pendingSinceBefore(9, 10, 1 << 20))).containsExactly(inSeven, inEight);
         assertThat(values(mempool.pendingSinceBefore(9, 1, 1 << 20))).containsExactly(inSeven);
         assertThat(mempool.pendingSinceBefore(7, 10, 1 << 20)).isEmpty();
@@ -322,7 +321,7 @@ class MempoolTest {
                                 step + random.nextInt(100),
                                 random.nextInt(6_000));
                 ever.add(transaction);
-                assertThat(code(mempool.add(Verified.vouchedFor(transaction), Optional.empty(), step)))
+                assertThat(code(mempool.add(Verified.trusted(transaction), Optional.empty(), step)))
                         .as(context)
                         .isEqualTo(model.add(transaction, step));
             } else if (choice < 8 && !ever.isEmpty()) {
@@ -339,7 +338,7 @@ class MempoolTest {
                 int bytes = random.nextInt(20_000);
                 long mark = random.nextInt(step + 1);
                 Predicate<Transaction> skip = transaction -> transaction.size() % 3 == 0;
-                assertThat(mempool.inTurn(skip).map(Verified::value).toList())
+                assertThat(mempool.inFairOrder(skip).map(Verified::value).toList())
                         .as(context)
                         .isEqualTo(model.fill(
                                 model.held.size(), Integer.MAX_VALUE, held -> !skip.test(held.transaction())));
@@ -427,14 +426,14 @@ class MempoolTest {
         List<Transaction> given =
                 Stream.generate(samples::transaction).limit(count).toList();
         for (Transaction transaction : given) {
-            assertThat(mempool.add(Verified.vouchedFor(transaction), Optional.empty(), 0))
+            assertThat(mempool.add(Verified.trusted(transaction), Optional.empty(), 0))
                     .isEqualTo(new Admission.Added());
         }
         return given;
     }
 
     private static List<Transaction> all(Mempool mempool) {
-        return mempool.inTurn(MempoolTest::skipNone).map(Verified::value).toList();
+        return mempool.inFairOrder(MempoolTest::skipNone).map(Verified::value).toList();
     }
 
     private static List<Transaction> values(List<Verified<Transaction>> verified) {
@@ -455,10 +454,10 @@ class MempoolTest {
         Mempool mempool = mempool(1_000, 1_000);
         for (int i = 0; i < 400; i++) {
             Transaction costly = of(anna, i, List.of(new byte[20]));
-            mempool.add(Verified.vouchedFor(costly), Optional.of(new PeerId("12D3eve" + i % 8)), 0);
+            mempool.add(Verified.trusted(costly), Optional.of(new PeerId("12D3eve" + i % 8)), 0);
         }
         Transaction honest = of(bela, 0, List.of(new byte[bytes]));
-        mempool.add(Verified.vouchedFor(honest), Optional.empty(), 0);
+        mempool.add(Verified.trusted(honest), Optional.empty(), 0);
 
         int blocks = 0;
         while (mempool.contains(honest.id())) {

@@ -639,7 +639,7 @@ class AccusationTest {
         solo.start();
         for (int salt = 0; salt < 5; salt++) {
             Transaction spam = spam(chain, salt);
-            solo.step(new Input.Submitted(List.of(Verified.vouchedFor(spam))));
+            solo.step(new Input.Submitted(List.of(Verified.trusted(spam))));
         }
         Evidence evidence = conflict(chain.leader(1));
         solo.from(chain.leader(1), new Message.EvidenceMessage(evidence));
@@ -667,10 +667,10 @@ class AccusationTest {
         byte[] operation = new LogApplication().accusation(conflict(chain.leader(1)));
         for (int i = 0; i < 20; i++) {
             Transaction accusation = signed(TestChain.signer(60 + i), i, operation);
-            solo.step(new Input.Submitted(List.of(Verified.vouchedFor(accusation))));
+            solo.step(new Input.Submitted(List.of(Verified.trusted(accusation))));
         }
         Transaction last = spam(chain, 0);
-        solo.step(new Input.Submitted(List.of(Verified.vouchedFor(last))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(last))));
 
         solo.certify(
                 nullifies(1), IntStream.range(0, 7).filter(i -> i != solo.self).toArray());

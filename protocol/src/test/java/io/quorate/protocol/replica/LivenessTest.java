@@ -192,7 +192,7 @@ class LivenessTest {
     /** Each block names the next one to fetch, so a stranger could serve a whole epoch from its end. */
     @Test
     void aStrangerCannotFillAReplicaThatIsBehindWithBlocksFromTheLastOneDown() {
-        int last = Replica.STRANGERS_BLOCKS_AHEAD + 100;
+        int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 100;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
             blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
@@ -217,7 +217,7 @@ class LivenessTest {
     /** A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing. */
     @Test
     void aStrangersProposalIsTakenIfAllBlocksBelowItAreHeld() {
-        int last = Replica.STRANGERS_BLOCKS_AHEAD + 1;
+        int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
             blocks.add(chain.block(blocks.get(view - 1), view, 1_000));

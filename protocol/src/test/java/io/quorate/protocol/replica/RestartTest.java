@@ -247,8 +247,8 @@ class RestartTest {
     void theJournalStaysBoundedWhileNothingBecomesFinal() {
         TestChain shortEpochs = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
         Solo leader = new Solo(shortEpochs, shortEpochs.leader(1)).start();
-        leader.step(new Input.Submitted(List.of(
-                Verified.vouchedFor(shortEpochs.transaction(1)), Verified.vouchedFor(shortEpochs.transaction(2)))));
+        leader.step(new Input.Submitted(
+                List.of(Verified.trusted(shortEpochs.transaction(1)), Verified.trusted(shortEpochs.transaction(2)))));
         Message.ProposalMessage first =
                 leader.broadcast(Message.ProposalMessage.class).get(0);
         Block block = first.proposal().block();

@@ -234,8 +234,8 @@ class TransactionForwardingTest {
         Transaction longest = transaction(solo, 1, new byte[Transaction.MAX_BYTES]);
         assertThat(longest.size()).isGreaterThan(Transaction.MAX_BYTES);
         Transaction behind = transaction(solo, 2);
-        solo.step(new Input.Submitted(List.of(Verified.vouchedFor(longest))));
-        solo.step(new Input.Submitted(List.of(Verified.vouchedFor(behind))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(longest))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(behind))));
         long view = 1;
         while (view < 6 || chain.leader(view + 1) == follower) {
             solo.certify(nullifies(view++), others(solo));
@@ -253,7 +253,7 @@ class TransactionForwardingTest {
     void longPendingTransactionsGoToOtherPeersIfTheLeaderIsNotConnected() {
         Solo solo = new Solo(chain, follower).start();
         Transaction transaction = transaction(solo, 1);
-        solo.step(new Input.Submitted(List.of(Verified.vouchedFor(transaction))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(transaction))));
         List<PeerId> strangers = List.of(new PeerId("stranger1"), new PeerId("stranger2"));
         for (int other : others(solo)) {
             solo.step(new Input.Disconnected(peer(other)));
@@ -464,7 +464,7 @@ class TransactionForwardingTest {
     }
 
     private static List<Verified<Transaction>> vouchedFor(Transaction... transactions) {
-        return Stream.of(transactions).map(Verified::vouchedFor).toList();
+        return Stream.of(transactions).map(Verified::trusted).toList();
     }
 
     /** An application whose given method throws for transactions with {@link #POISON}. */
@@ -511,12 +511,12 @@ class TransactionForwardingTest {
 
     private static void submit(Solo solo, long number) {
         Transaction transaction = transaction(solo, number);
-        solo.step(new Input.Submitted(List.of(Verified.vouchedFor(transaction))));
+        solo.step(new Input.Submitted(List.of(Verified.trusted(transaction))));
     }
 
     private static void submitTogether(Solo solo, int count) {
         List<Verified<Transaction>> together = IntStream.range(0, count)
-                .mapToObj(number -> Verified.vouchedFor(transaction(solo, number)))
+                .mapToObj(number -> Verified.trusted(transaction(solo, number)))
                 .toList();
         solo.step(new Input.Submitted(together));
     }
@@ -583,7 +583,7 @@ class TransactionForwardingTest {
                 List.of(new byte[] {1}));
 
         solo.step(new Input.Submitted(List.of(
-                Verified.vouchedFor(expired.signed(client.sign(expired.signingBytes()))), Verified.vouchedFor(valid))));
+                Verified.trusted(expired.signed(client.sign(expired.signingBytes()))), Verified.trusted(valid))));
 
         assertThat(solo.pooled).containsExactly(valid);
     }

@@ -191,12 +191,12 @@ public final class Checker {
 
     /** consensus.md, Nullify: the view of a leader that was silent for some views is skipped at once. */
     private boolean wasLeaderSilent(Round round) {
-        long from = round.view().number() - ConsensusConfig.SKIP_AFTER;
+        long from = round.view().number() - ConsensusConfig.SKIP_AFTER_VIEWS;
         return from > 0
                 && proposalCheck
                         .leader(round)
-                        .filter(leader ->
-                                !hasSentBetween(leader, round.epoch(), from, from + ConsensusConfig.SKIP_AFTER / 2))
+                        .filter(leader -> !hasSentBetween(
+                                leader, round.epoch(), from, from + ConsensusConfig.SKIP_AFTER_VIEWS / 2))
                         .isPresent();
     }
 

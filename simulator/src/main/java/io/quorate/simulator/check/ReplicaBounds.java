@@ -68,7 +68,7 @@ final class ReplicaBounds {
 
     private static Optional<String> evidence(List<Evidence> pooled) {
         record Author(Epoch epoch, ValidatorIndex validator) {}
-        if (pooled.size() > EvidencePool.LIMIT) {
+        if (pooled.size() > EvidencePool.CAPACITY) {
             return Optional.of(pooled.size() + " pieces of evidence are pooled");
         }
         Map<Author, Integer> invalid = new LinkedHashMap<>();
@@ -76,7 +76,7 @@ final class ReplicaBounds {
             if (evidence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL) {
                 Author author =
                         new Author(evidence.round().epoch(), evidence.accused().get(0));
-                if (invalid.merge(author, 1, Integer::sum) > EvidencePool.SHARE) {
+                if (invalid.merge(author, 1, Integer::sum) > EvidencePool.QUOTA) {
                     return Optional.of("more than a share of invalid proposals is pooled of validator "
                             + author.validator() + " in epoch "
                             + evidence.round().epoch());

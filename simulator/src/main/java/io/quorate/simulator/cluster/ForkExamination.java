@@ -67,7 +67,7 @@ final class ForkExamination {
                             finding.evidence().round(),
                             "a fault, by what disks hold: " + finding.evidence());
         }
-        if (!report.forks().isEmpty() && !report.namesAThird() && !ownsTwoThirds()) {
+        if (!report.forks().isEmpty() && !report.implicatesOneThird() && !ownsTwoThirds()) {
             throw new Violation(Invariant.ACCOUNTABLE, found.getMessage() + "; named: " + report.findings());
         }
     }

@@ -64,10 +64,10 @@ final class MessageIntake {
     /** A message arrives. */
     void receive(SimulatedNode from, Message message) {
         if (message instanceof Message.SnapshotMessage snapshot) {
-            if (node.isOnline() && rateLimiter.take(from.id(), message)) {
+            if (node.isOnline() && rateLimiter.admit(from.id(), message)) {
                 node.sync().ifPresent(sync -> sync.step(Ingress.snapshot(from.id(), snapshot)));
             }
-        } else if (node.isRunning() && rateLimiter.take(from.id(), message)) {
+        } else if (node.isRunning() && rateLimiter.admit(from.id(), message)) {
             check(from, message);
         }
     }

@@ -493,13 +493,13 @@ final class SimulatedNode {
     /** Stops the node and damages a record of its journal: the next start must fail. */
     void rot() {
         kill(false, Duration.ofMillis(500), "is stopped, and its disk rots");
-        disk.rot();
+        disk.corrupt();
     }
 
     /** Stops the node and damages its checkpoint. */
     void rotCheckpoint(Duration down) {
         kill(false, down, "is stopped, and its checkpoint rots");
-        deferredState.disk().rot();
+        deferredState.disk().corrupt();
     }
 
     /** Fills its disk: the node stops at the next write, and has free space again when it starts. */

@@ -87,7 +87,7 @@ final class World implements NodeRoles {
         this.costs = costs.map(given -> new CostModel(this, given));
         SimulatedScheme votes = this.costs.map(CostModel::votes).orElse(simulated);
         this.scheme = SignatureSchemes.byId(schemeId).orElse(votes);
-        SignatureScheme signing = SignatureSchemes.repeatable(schemeId).orElse(votes);
+        SignatureScheme signing = SignatureSchemes.deterministic(schemeId).orElse(votes);
         // The simulated scheme stands in for transactions of Ed25519.
         SignatureScheme accounts =
                 signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;

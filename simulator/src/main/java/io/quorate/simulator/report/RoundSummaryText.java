@@ -190,7 +190,7 @@ public final class RoundSummaryText {
                 : "Chains of honest nodes part at height "
                         + report.forks().get(0).height();
         return fork + "; what their disks show names "
-                + (report.namesAThird() ? "a third of the power or more" : "less than a third of the power");
+                + (report.implicatesOneThird() ? "a third of the power or more" : "less than a third of the power");
     }
 
     private static String seconds(long micros) {

@@ -87,7 +87,7 @@ class ReplicaBoundsTest {
 
     @Test
     void reachingTheBoundsIsAllowed() {
-        assertThat(isBroken(10, 1 << 20, 1_024, invalid(EvidencePool.SHARE), view(69, 2)))
+        assertThat(isBroken(10, 1 << 20, 1_024, invalid(EvidencePool.QUOTA), view(69, 2)))
                 .isFalse();
     }
 
@@ -104,7 +104,7 @@ class ReplicaBoundsTest {
 
     @Test
     void tooMuchEvidenceOfOneValidatorIsFound() {
-        assertThat(isBroken(0, 0, 0, invalid(EvidencePool.SHARE + 1), view(5, 0)))
+        assertThat(isBroken(0, 0, 0, invalid(EvidencePool.QUOTA + 1), view(5, 0)))
                 .isTrue();
     }
 

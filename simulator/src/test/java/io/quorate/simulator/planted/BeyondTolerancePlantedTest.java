@@ -38,7 +38,8 @@ class BeyondTolerancePlantedTest {
     @Test
     void aForkWithoutAccusedValidatorsIsReported() {
         with(
-                PlantedBug.plant(advise("protocol.evidence.Forensics$Report", "namesAThird", PlantedAdvice.No.class)),
+                PlantedBug.plant(
+                        advise("protocol.evidence.Forensics$Report", "implicatesOneThird", PlantedAdvice.No.class)),
                 () -> assertThat(TooManyLiars.forks()
                                 .map(Simulation::run)
                                 .map(RunResult::violation)

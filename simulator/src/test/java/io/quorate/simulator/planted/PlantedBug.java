@@ -64,7 +64,7 @@ public enum PlantedBug {
             replace("protocol.consensus.Proposer", "plan", "protocol.consensus.EpochState", "isNullified", "yes")),
     PARENT_UNCHECKED(
             "a header's parent need not be the block of its parent view",
-            replace("protocol.consensus.Voter", "judge", "protocol.types.BlockId", "equals", "yesTheSecondTime")),
+            replace("protocol.consensus.Voter", "validate", "protocol.types.BlockId", "equals", "yesTheSecondTime")),
     CERTIFICATES_WITHOUT_POWER(
             "the power of a certificate is not summed",
             replace("protocol.ingress.Verifier", "problem", "protocol.types.ValidatorSet", "isQuorum", "yes")),
@@ -87,16 +87,17 @@ public enum PlantedBug {
             advise("protocol.consensus.BlockRules", "mismatch", PlantedAdvice.Nothing.class)),
     VOTES_WITHOUT_EXECUTION(
             "a block is notarized without executing it",
-            advise("protocol.consensus.Voter", "executed", PlantedAdvice.AllGood.class)),
+            advise("protocol.consensus.Voter", "validateExecution", PlantedAdvice.AllGood.class)),
     CERTIFICATES_NOT_KEPT(
             "a certificate is not persisted before the vote on it",
-            leaveOut("protocol.replica.ConsensusEffects", "hold", "protocol.port.SigningJournal", "append")),
+            leaveOut(
+                    "protocol.replica.ConsensusEffects", "storeCertificate", "protocol.port.SigningJournal", "append")),
     BLOCKS_NOT_KEPT(
             "a block is not persisted before the vote for it",
             leaveOut("protocol.replica.ConsensusEffects", "store", "protocol.port.SigningJournal", "append")),
     JOURNAL_CUT_TOO_EARLY(
             "the journal is cut before the finality above it is durable",
-            leaveOut("protocol.replica.ConsensusEffects", "replace", "protocol.port.BlockStore", "sync")),
+            leaveOut("protocol.replica.ConsensusEffects", "compactJournal", "protocol.port.BlockStore", "sync")),
     CHECKPOINT_AHEAD_OF_BLOCKS(
             "a checkpoint is written before its blocks are durable",
             leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "sync")),
@@ -105,7 +106,7 @@ public enum PlantedBug {
             leaveOut("protocol.checkpoint.CheckpointWriter", "step", "protocol.checkpoint.StateDisk", "write")),
     TREE_NOT_RECOVERED(
             "a start reads the log of the state, and leaves the tree as it was at the checkpoint",
-            advise("protocol.checkpoint.StateRecovery", "complete", PlantedAdvice.Skip.class)),
+            advise("protocol.checkpoint.StateRecovery", "rebuildIndex", PlantedAdvice.Skip.class)),
     PRUNES_PAST_SNAPSHOTS(
             "the blocks after a served snapshot are pruned",
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
@@ -124,19 +125,20 @@ public enum PlantedBug {
             leaveOut("protocol.consensus.BlockRules", "problem", "protocol.consensus.EpochState", "isLast")),
     VIEWS_GO_BACK(
             "an old certificate leads back into its view",
-            replace("protocol.consensus.Consensus", "raise", "protocol.types.View", "isAfter", "yes")),
+            replace("protocol.consensus.Consensus", "advanceView", "protocol.types.View", "isAfter", "yes")),
     TIMERS_DO_NOT_GROW(
             "timers stay as they are, however long nothing is final",
-            advise("protocol.consensus.TimeoutPolicy", "k", PlantedAdvice.Zero.class)),
+            advise("protocol.consensus.TimeoutPolicy", "backoffExponent", PlantedAdvice.Zero.class)),
     STALE_TIMERS(
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
     LIVE_LEADERS_SKIPPED(
             "a leader that was heard is skipped like a dead one",
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
-    RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "settle", PlantedAdvice.Skip.class)),
+    RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "forward", PlantedAdvice.Skip.class)),
     FETCH_OFF(
-            "nothing that is missing is asked for", advise("protocol.gossip.Fetcher", "ask", PlantedAdvice.Skip.class)),
+            "nothing that is missing is asked for",
+            advise("protocol.gossip.Fetcher", "sendRequest", PlantedAdvice.Skip.class)),
     STANDSTILL_OFF(
             "nothing is said again when nothing becomes final",
             advise("protocol.gossip.Standstill", "onTick", PlantedAdvice.Skip.class)),
@@ -152,7 +154,8 @@ public enum PlantedBug {
     EVIDENCE_NOT_KEPT(
             "evidence is not pooled", advise("protocol.evidence.EvidencePool", "add", PlantedAdvice.Skip.class)),
     EVIDENCE_NOT_TOLD(
-            "evidence is told to nobody", advise("protocol.replica.EvidenceGossip", "tell", PlantedAdvice.Skip.class)),
+            "evidence is told to nobody",
+            advise("protocol.replica.EvidenceGossip", "gossip", PlantedAdvice.Skip.class)),
     EVIDENCE_NOT_SUBMITTED(
             "evidence is pooled and told, and never put into a block",
             advise("protocol.evidence.EvidencePool", "due", PlantedAdvice.None.class)),
@@ -176,7 +179,7 @@ public enum PlantedBug {
             advise("ledger.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
     SIGNS_WITHOUT_ASKING(
             "a validator signs before others have told it what it signed",
-            advise("protocol.replica.StartupGuard", "isToldEnough", PlantedAdvice.Yes.class)),
+            advise("protocol.replica.StartupGuard", "hasEnoughAnswers", PlantedAdvice.Yes.class)),
     TOLD_VOTES_IGNORED(
             "what others tell a validator of its votes is ignored",
             leaveOut("protocol.replica.KeyGuard", "onResponse", "protocol.replica.ConsensusEffects", "adopt"),

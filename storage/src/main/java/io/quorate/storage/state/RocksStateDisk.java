@@ -36,7 +36,7 @@ final class RocksStateDisk implements StateDisk {
     }
 
     @Override
-    public void cutLog(Height last) {
+    public void truncateLog(Height last) {
         cutting.writeLock().lock();
         try (Database.Changes changed = database.new Changes()) {
             changed.deleteBelow(Column.RECENT, Records.key(last.next()));

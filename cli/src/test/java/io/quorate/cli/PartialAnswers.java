@@ -41,10 +41,10 @@ public final class PartialAnswers {
     }
 
     private static JsonNode least(JsonSchema schema) {
-        if (schema instanceof JsonSchema.Whole number) {
+        if (schema instanceof JsonSchema.IntegerRange number) {
             return LongNode.valueOf(Math.max(0, number.min()));
         }
-        if (schema instanceof JsonSchema.Digits bytes) {
+        if (schema instanceof JsonSchema.HexBytes bytes) {
             return TextNode.valueOf("00".repeat(Math.max(1, bytes.minBytes())));
         }
         if (schema instanceof JsonSchema.Choice choice) {

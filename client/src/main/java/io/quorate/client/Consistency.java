@@ -4,11 +4,14 @@ import java.util.Locale;
 
 /** How recent the state of a read must be. docs/consistency.md states the guarantees. */
 public enum Consistency {
-    /** Includes all that this client has written or read. A node that knows that it is stale refuses. The default. */
+    /**
+     * Reflects all earlier writes and reads of this client. A node that knows it is stale rejects the read. The
+     * default.
+     */
     BOUNDED,
-    /** Whatever a node has, however old. Works without a quorum. */
+    /** The node's current state, however old. Works without a quorum. */
     STALE,
-    /** Includes all that any client has written or read before the call. Costs one empty transaction. */
+    /** Reflects all writes and reads that any client completed before the call. Costs one empty transaction. */
     LINEARIZABLE;
 
     /** The name in JSON-RPC and on the command line. */

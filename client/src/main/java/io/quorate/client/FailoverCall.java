@@ -17,17 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One call, tried at one node after the other until one deadline (consistency.md, Clients). Used once, by one thread. */
+/**
+ * One call, with failover between nodes under a single deadline (consistency.md, Clients). Used once, by one thread.
+ */
 final class FailoverCall {
     private static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
                     .maxNestingDepth(64)
                     .maxTokenCount(ReceiptJson.MAX_TOKENS)
-                    .maxStringLength(RpcConnection.MAX_ANSWER_BYTES)
+                    .maxStringLength(RpcConnection.MAX_RESPONSE_BYTES)
                     .build()))
             .build();
 
-    /** The parameter with which a method is asked to wait for a transaction. */
-    private static final Map<String, String> WAITS = Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
+    /** The timeout parameter of each method that waits for a transaction. */
+    private static final Map<String, String> TIMEOUT_PARAMETERS = Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
 
     /** The statuses without a receipt that another node may improve on, the least informative first. */
     private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
@@ -39,7 +41,7 @@ final class FailoverCall {
     private final ObjectNode parameters;
     private final long deadline;
     private final boolean waits;
-    /** Time that a failed node took is not deducted, so that the next one can still finalize the transaction. */
+    /** Time spent on a failed node is not deducted, so that the next one can still finalize the transaction. */
     private Duration waitLeft;
 
     private final List<Exception> failures = new ArrayList<>();
@@ -59,10 +61,10 @@ final class FailoverCall {
     }
 
     /**
-     * Starts the call's clock.
+     * Starts the call's timer.
      *
-     * @param limit maximum time for everything
-     * @param wait how long the nodes together are asked to wait, as far as the limit allows
+     * @param limit overall timeout
+     * @param wait total server-side wait across all nodes, capped by the limit
      */
     FailoverCall(
             Session session,
@@ -85,7 +87,7 @@ final class FailoverCall {
         return MAPPER.createObjectNode();
     }
 
-    /** Only the answer that the caller gets raises the session's height: a node that is passed over may have lied. */
+    /** Only the response returned to the caller raises the session's height: a skipped node may be Byzantine. */
     JsonNode run() throws RpcErrorException, IOException, InterruptedException {
         try {
             JsonNode result = tryNodes();
@@ -98,7 +100,7 @@ final class FailoverCall {
     }
 
     private JsonNode tryNodes() throws RpcErrorException, IOException, InterruptedException {
-        List<HttpEndpoint> nodes = session.inTurn();
+        List<HttpEndpoint> nodes = session.inFailoverOrder();
         for (int i = 0; i < nodes.size(); i++) {
             Optional<JsonNode> result = attempt(nodes.get(i), i == nodes.size() - 1);
             if (result.isPresent()) {
@@ -113,14 +115,16 @@ final class FailoverCall {
         }
         Reply reply = best.get();
         session.prefer(reply.node());
-        // The later nodes failed, and left some of the wait.
-        boolean waitsOn = !failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0;
-        return waitsOn
+        // The later nodes failed, so some wait time remains.
+        boolean keepWaiting = !failures.isEmpty() && !reply.status().equals("EXECUTED") && waitLeft.toMillis() > 0;
+        return keepWaiting
                 ? attempt(reply.node(), true).orElseGet(() -> best.orElseThrow().result())
                 : reply.result();
     }
 
-    /** Returns the result, or empty if the next node shall be tried. Only the last node may use all the remaining time. */
+    /**
+     * Returns the result, or empty if the next node should be tried. Only the last node may use all the remaining time.
+     */
     private Optional<JsonNode> attempt(HttpEndpoint node, boolean last)
             throws RpcErrorException, IOException, InterruptedException {
         int parts = last ? 1 : 2;
@@ -129,19 +133,19 @@ final class FailoverCall {
         try {
             if (!last && needsProbe()) {
                 var unused =
-                        exchange(node, "system.get_state", recent(object().put("limit", 0), Consistency.BOUNDED), end);
+                        exchange(node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
             }
-            // A node must stop waiting early enough for its answer to arrive.
+            // A node must stop waiting early enough for its response to arrive.
             Duration wait = Collections.min(List.of(
                     waitLeft.dividedBy(parts), until(end).multipliedBy(5).dividedBy(6)));
-            if (waits && WAITS.containsKey(method)) {
-                parameters.put(WAITS.get(method), wait.toMillis());
+            if (waits && TIMEOUT_PARAMETERS.containsKey(method)) {
+                parameters.put(TIMEOUT_PARAMETERS.get(method), wait.toMillis());
             }
             sent = true;
             JsonNode result = exchange(
                     node,
                     method,
-                    kind == MethodKind.READ ? recent(parameters, consistency) : parameters,
+                    kind == MethodKind.READ ? withReadOptions(parameters, consistency) : parameters,
                     kind.isIdempotent() ? end : deadline);
             waitLeft = waitLeft.minus(wait);
             return accept(new Reply(node, result));
@@ -169,7 +173,7 @@ final class FailoverCall {
         return Optional.empty();
     }
 
-    /** A stale node would accept a write and never finalize it, and would report an old head. A read finds that out. */
+    /** A stale node would accept a write and never finalize it, and would report an old head. A read detects this. */
     private boolean needsProbe() {
         return kind.isWrite() || (method.equals("chain.head") && consistency != Consistency.STALE);
     }
@@ -181,8 +185,8 @@ final class FailoverCall {
         }
         boolean incomplete =
                 method.startsWith("tx.") && reply.rank() >= 0 && !reply.result().has("receipt");
-        boolean askedNoMore = !waits && reply.status().equals("PENDING") && best.isEmpty();
-        if (!incomplete || askedNoMore) {
+        boolean pendingSuffices = !waits && reply.status().equals("PENDING") && best.isEmpty();
+        if (!incomplete || pendingSuffices) {
             session.prefer(reply.node());
             return Optional.of(reply.result());
         }
@@ -192,7 +196,7 @@ final class FailoverCall {
         return Optional.empty();
     }
 
-    /** A later node's refusal must not hide that an earlier one may have taken the write. */
+    /** A later node's rejection must not hide that an earlier node may have accepted the write. */
     private JsonNode fail() throws RpcErrorException, IOException {
         Exception reported = ambiguous
                 .or(() -> failures.stream()
@@ -208,7 +212,7 @@ final class FailoverCall {
     }
 
     /** Adds the options of a read to its parameters. The caller's own {@code consistency} takes precedence. */
-    private ObjectNode recent(ObjectNode read, Consistency level) {
+    private ObjectNode withReadOptions(ObjectNode read, Consistency level) {
         String label = read.path("consistency").asText(level.label());
         if (!label.equals(Consistency.STALE.label())
                 && session.height() > read.path("minHeight").asLong()) {
@@ -221,17 +225,17 @@ final class FailoverCall {
             throws RpcErrorException, IOException, InterruptedException {
         ObjectNode call =
                 object().put("jsonrpc", "2.0").put("id", 1).put("method", name).set("params", arguments);
-        HttpEndpoint.Answer response = node.post(MAPPER.writeValueAsBytes(call), until(end));
+        HttpEndpoint.Response response = node.post(MAPPER.writeValueAsBytes(call), until(end));
         JsonNode answer = parse(response.status(), response.body());
         JsonNode error = answer.path("error");
         if (error.isObject()) {
             throw new RpcErrorException(
-                    error.path("code").asInt(), error.path("message").asText("an unknown error"), error.path("data"));
+                    error.path("code").asInt(), error.path("message").asText("unknown error"), error.path("data"));
         }
         return answer.path("result");
     }
 
-    /** Notes the height of a snapshot that was read, of a write, or of the writes of a batch. */
+    /** Records the height of a snapshot that was read, of a write, or of the writes of a batch. */
     private void observe(JsonNode answer) {
         if (kind != MethodKind.QUERY) {
             session.observe(answer.path("asOf").path("height").asLong());

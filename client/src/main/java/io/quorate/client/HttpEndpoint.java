@@ -42,16 +42,15 @@ import org.apache.hc.core5.net.URIAuthority;
  * Posts JSON to one HTTP or HTTPS URL, and keeps some connections open for later requests. A request is never sent
  * twice. Thread-safe.
  *
- * <p>Apache HttpCore speaks the protocol, because the platform's HTTP client takes a third of a short command's time to
- * start.
+ * <p>Uses Apache HttpCore, because the platform's HTTP client takes a third of a short command's time to start.
  */
 final class HttpEndpoint {
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
-    /** A connection that finds no place among the idle ones is closed. */
+    /** Size of the idle connection pool. Further connections are closed. */
     private static final int MAX_IDLE = 16;
 
-    /** A router may forget an idle connection without a word. */
+    /** A router may silently drop an idle connection. */
     private static final long MAX_IDLE_NANOS = Duration.ofSeconds(30).toNanos();
 
     private static final Http1Config LIMITS =
@@ -60,8 +59,8 @@ final class HttpEndpoint {
             new DefaultHttpProcessor(new RequestContent(), new RequestTargetHost());
     private static final HttpRequestExecutor HTTP = new HttpRequestExecutor();
 
-    /** A thread that waits for a socket can't be interrupted. So these threads wait, one for each caller. */
-    private static final ExecutorService WAITERS = Executors.newCachedThreadPool(task -> {
+    /** Blocking socket I/O is not interruptible, so it runs on these threads, one per caller. */
+    private static final ExecutorService IO_THREADS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "quorate-client");
         thread.setDaemon(true);
         return thread;
@@ -73,18 +72,18 @@ final class HttpEndpoint {
     private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
     @SuppressWarnings("ArrayRecordComponent") // one caller reads it, and a copy may be megabytes
-    record Answer(int status, byte[] body) {}
+    record Response(int status, byte[] body) {}
 
-    /** Closing the socket ends every wait of the connection, also one inside TLS. */
+    /** Closing the socket aborts all blocking I/O on the connection, including TLS. */
     private record Connection(Socket socket, DefaultBHttpClientConnection http) {}
 
     private record Idle(Connection connection, long since) {}
 
-    private record Exchange(Answer answer, boolean keepAlive) {}
+    private record Exchange(Response answer, boolean keepAlive) {}
 
     /**
      * @param token the token for {@code Authorization: Bearer}
-     * @param maxBytes maximum length of an answer's body
+     * @param maxBytes maximum length of a response body
      */
     HttpEndpoint(URI url, Optional<String> token, int maxBytes) {
         this.url = url;
@@ -97,35 +96,35 @@ final class HttpEndpoint {
     }
 
     /**
-     * Sends a request and reads its answer.
+     * Sends a request and reads the response.
      *
-     * @param limit maximum time for all of it, so that a node can't hold the caller with an endless answer
+     * @param limit overall timeout, so that an endless response cannot block the caller
      * @throws ConnectException or {@link HttpConnectTimeoutException} if nothing was sent
-     * @throws HttpTimeoutException if the answer is not complete in time
+     * @throws HttpTimeoutException if the response is not complete in time
      */
-    Answer post(byte[] json, Duration limit) throws IOException, InterruptedException {
+    Response post(byte[] json, Duration limit) throws IOException, InterruptedException {
         if (limit.isZero()) {
-            throw new HttpConnectTimeoutException("no time is left");
+            throw new HttpConnectTimeoutException("deadline exceeded");
         }
-        Connection connection = openOrIdle();
+        Connection connection = acquire();
         boolean kept = false;
         try {
             Exchange exchange =
-                    WAITERS.submit(() -> exchange(connection, json)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                    IO_THREADS.submit(() -> exchange(connection, json)).get(limit.toMillis(), TimeUnit.MILLISECONDS);
             kept = exchange.keepAlive() && idle.offerFirst(new Idle(connection, System.nanoTime()));
             return exchange.answer();
         } catch (TimeoutException e) {
             connection.socket().close(); // first, so that it cannot connect after the check
             throw connection.socket().isConnected()
-                    ? new HttpTimeoutException("no complete answer in time")
-                    : new HttpConnectTimeoutException("no connection in time");
+                    ? new HttpTimeoutException("request timed out")
+                    : new HttpConnectTimeoutException("connection timed out");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NoHttpResponseException) {
-                throw new EOFException("the connection was closed without an answer");
+                throw new EOFException("connection closed without a response");
             }
             throw e.getCause() instanceof IOException failure
                     ? failure
-                    : new IOException("the answer is not HTTP", e.getCause());
+                    : new IOException("invalid HTTP response", e.getCause());
         } finally {
             if (!kept) {
                 connection.socket().close();
@@ -133,10 +132,10 @@ final class HttpEndpoint {
         }
     }
 
-    private Connection openOrIdle() throws IOException {
+    private Connection acquire() throws IOException {
         for (Idle found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
             if (System.nanoTime() - found.since() < MAX_IDLE_NANOS
-                    && isSilent(found.connection().socket())) {
+                    && isReusable(found.connection().socket())) {
                 return found.connection();
             }
             found.connection().socket().close();
@@ -144,8 +143,11 @@ final class HttpEndpoint {
         return new Connection(new Socket(), new DefaultBHttpClientConnection(LIMITS));
     }
 
-    /** Listens for a millisecond. The server may have closed, or sent an error that would pass for the next answer. */
-    private static boolean isSilent(Socket socket) throws IOException {
+    /**
+     * Polls for a millisecond: the server may have closed the socket, or sent an error that would be read as the next
+     * response.
+     */
+    private static boolean isReusable(Socket socket) throws IOException {
         socket.setSoTimeout(1);
         try {
             var unused = socket.getInputStream().read();
@@ -172,10 +174,10 @@ final class HttpEndpoint {
         HttpEntity entity = response.getEntity();
         byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(maxBytes + 1);
         if (body.length > maxBytes) {
-            throw new IOException("the answer has more than " + maxBytes + " bytes");
+            throw new IOException("the response exceeds " + maxBytes + " bytes");
         }
         return new Exchange(
-                new Answer(response.getCode(), body), HTTP.keepAlive(request, response, connection.http(), context));
+                new Response(response.getCode(), body), HTTP.keepAlive(request, response, connection.http(), context));
     }
 
     private void connect(Connection connection) throws IOException {
@@ -183,17 +185,17 @@ final class HttpEndpoint {
         int port = url.getPort() >= 0 ? url.getPort() : tls ? 443 : 80;
         Socket socket = connection.socket();
         try {
-            socket.connect(new InetSocketAddress(url.getHost(), port), CONNECT_MILLIS);
+            socket.connect(new InetSocketAddress(url.getHost(), port), CONNECT_TIMEOUT_MILLIS);
         } catch (SocketTimeoutException e) {
-            throw new HttpConnectTimeoutException("no connection in time");
+            throw new HttpConnectTimeoutException("connection timed out");
         } catch (IOException e) {
             throw (ConnectException) new ConnectException(e.getMessage()).initCause(e);
         }
         socket.setTcpNoDelay(true);
-        connection.http().bind(tls ? secured(socket, port) : socket);
+        connection.http().bind(tls ? startTls(socket, port) : socket);
     }
 
-    private Socket secured(Socket plain, int port) throws IOException {
+    private Socket startTls(Socket plain, int port) throws IOException {
         SSLSocket socket = (SSLSocket)
                 ((SSLSocketFactory) SSLSocketFactory.getDefault()).createSocket(plain, url.getHost(), port, true);
         SSLParameters parameters = socket.getSSLParameters();

@@ -1,6 +1,6 @@
 package io.quorate.client;
 
-/** What a client may do with the calls of an RPC method. */
+/** Classifies RPC methods by whether a client may retry them. */
 enum MethodKind {
     /** Reads the state, and takes {@code minHeight} and {@code consistency}. */
     READ,

@@ -24,8 +24,7 @@ import java.util.Optional;
 public final class OfflineVerifier {
     /** The warning for users who verify without a pin. */
     public static final String UNPINNED =
-            "no block is pinned, so this trusts that no quorum of past validators ever lent"
-                    + " or lost its keys; pin a block you know of with --trusted HEIGHT:ID";
+            "no trusted block given: verification assumes that no quorum of past validator keys was ever" + " compromised; pin a known block with --trusted HEIGHT:ID";
 
     private final ReceiptVerifier verifier;
     private final ModuleSchemas schemas;
@@ -41,7 +40,7 @@ public final class OfflineVerifier {
                 genesis,
                 SignatureSchemes.byId(genesis.scheme())
                         .orElseThrow(
-                                () -> new IllegalArgumentException("there is no signature scheme " + genesis.scheme())),
+                                () -> new IllegalArgumentException("unknown signature scheme " + genesis.scheme())),
                 new LedgerEntries());
     }
 

@@ -70,8 +70,8 @@ public record QuorateClient(RpcConnection connection) {
     private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);
 
     /**
-     * Creates a client for the node at a URL. If it is unreachable or stale, the client goes on with the next of {@code others}:
-     * see {@link RpcConnection}.
+     * Creates a client for the node at a URL. If it is unreachable or stale, the client fails over to the next of
+     * {@code others}: see {@link RpcConnection}.
      *
      * @throws IllegalArgumentException if one is not an HTTP URL
      */
@@ -109,31 +109,28 @@ public record QuorateClient(RpcConnection connection) {
         return with(Consistency.STALE)
                 .call("system.get_state", Json.object().put("limit", 0), State.class)
                 .summary()
-                .orElseThrow(() -> new IOException("malformed answer: it has no summary"))
+                .orElseThrow(() -> new IOException("malformed response: missing summary"))
                 .chainId();
     }
 
     /**
      * The time of the newest finalized block. It does not advance while no block is finalized.
      *
-     * @throws IOException also if the time is too far ahead of this machine's clock: with an invented time, a node
-     *     could extend the life of transactions at will
+     * @throws IOException also if the time is too far ahead of this machine's clock: with a forged time, a node could
+     *     extend the life of transactions at will
      */
     public BlockTime time() throws RpcErrorException, IOException, InterruptedException {
         BlockTime time = call("chain.head", Json.object(), Head.class).header().timeMillis();
         if (time.isAfter(clock().plus(MAX_CLOCK_LEAD))) {
-            throw new IOException("the chain's time is said to be " + Instant.ofEpochMilli(time.millis())
-                    + ", which is more than " + MAX_CLOCK_LEAD.toSeconds() + " s ahead of this machine's clock: if"
-                    + " that is right and the validators' clocks were once fast, block time stands still until "
-                    + Instant.ofEpochMilli(time.millis()) + "; if not, correct this clock, or ask another node");
+            throw new IOException("the node reports block time " + Instant.ofEpochMilli(time.millis()) + ", more than " + MAX_CLOCK_LEAD.toSeconds() + " s ahead of the local clock: correct the local clock or try another node. If the" + " validators' clocks ran fast in the past, block time will not advance until " + Instant.ofEpochMilli(time.millis()));
         }
         return time;
     }
 
     /**
-     * The expiry for a transaction that shall live for a duration of at most an hour. It is counted from the time of
-     * the newest finalized block or from this machine's clock, whichever is later, since the last block may be old
-     * after an outage.
+     * The expiry for a transaction with a lifetime of at most an hour. It is counted from the time of the newest
+     * finalized block or from this machine's clock, whichever is later, since the last block may be old after an
+     * outage.
      */
     public BlockTime expiry(Duration lifetime) throws RpcErrorException, IOException, InterruptedException {
         return BlockTime.max(with(Consistency.STALE).time(), clock()).plus(lifetime);
@@ -208,7 +205,7 @@ public record QuorateClient(RpcConnection connection) {
             throw new IOException("the node sent a malformed receipt: " + e.getMessage(), e);
         }
         if (!about.fits(receipt.claim())) {
-            throw new IOException("the node's receipt is about something else");
+            throw new IOException("the node's receipt does not match the request");
         }
         connection.observe(receipt.proven().height());
         return receipt;
@@ -226,7 +223,7 @@ public record QuorateClient(RpcConnection connection) {
         ModuleAnswers.Answered answer = call("module.query", parameters, ModuleAnswers.Answered.class);
         String expected = prototype.getDescriptorForType().getFullName();
         if (!answer.type().equals(expected)) {
-            throw new IOException("the answer is a " + QuotedName.shown(answer.type()) + ", not a " + expected);
+            throw new IOException("unexpected response type " + QuotedName.shown(answer.type()) + ", expected " + expected);
         }
         return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
     }
@@ -244,7 +241,7 @@ public record QuorateClient(RpcConnection connection) {
         return ModuleSchemas.of(schemas);
     }
 
-    /** Calls any method, and binds its answer to one of the records in {@code io.quorate.api.rpc}. */
+    /** Calls any method, and binds its result to one of the records in {@code io.quorate.api.rpc}. */
     public <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
         JsonNode answer = call(method, parameters);
@@ -259,10 +256,10 @@ public record QuorateClient(RpcConnection connection) {
     private static Submission submission(TransactionId id, JsonNode answer) throws IOException {
         Report report = bind(() -> Json.parseAnswer(answer, Report.class));
         if (!report.id().equals(id)) {
-            throw new IOException("the answer is about another transaction");
+            throw new IOException("the response is for a different transaction");
         }
         if (report.receipt().isPresent()) {
-            Height height = report.height().orElseThrow(() -> new IOException("malformed answer: it has no height"));
+            Height height = report.height().orElseThrow(() -> new IOException("malformed response: missing height"));
             return new Submission.Final(
                     id,
                     height,
@@ -280,7 +277,7 @@ public record QuorateClient(RpcConnection connection) {
         try {
             return reader.get();
         } catch (IllegalArgumentException e) {
-            throw new IOException("malformed answer: " + e.getMessage(), e);
+            throw new IOException("malformed response: " + e.getMessage(), e);
         }
     }
 }

@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A JSON-RPC 2.0 connection over HTTP to one node at a time. Answers are not verified. Java's settings for proxies are ignored. An answer longer than {@link
- * #MAX_ANSWER_BYTES} fails. Thread-safe.
+ * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. Java's proxy settings are
+ * ignored. A response longer than {@link #MAX_RESPONSE_BYTES} fails. Thread-safe.
  *
- * <p>A read includes all that this connection has written or read, at whichever node. With several nodes, a call goes
- * on to the next if one is unreachable, stale or overloaded, unless this could change something twice. One timeout
- * covers all of it. See docs/consistency.md.
+ * <p>A read reflects all earlier writes and reads of this connection, on any node. With several nodes, a call fails
+ * over to the next if one is unreachable, stale or overloaded, unless this could apply a change twice. One timeout
+ * covers all attempts. See docs/consistency.md.
  */
 public final class RpcConnection {
-    /** Maximum length of an answer, in bytes: the longest receipt in JSON, with its envelope. */
-    public static final int MAX_ANSWER_BYTES = ReceiptJson.MAX_BYTES + 64 * 1024;
+    /** Maximum length of a response, in bytes: the longest receipt in JSON, with its envelope. */
+    public static final int MAX_RESPONSE_BYTES = ReceiptJson.MAX_BYTES + 64 * 1024;
 
-    /** Longer timeouts count as this one, so that nanoseconds do not overflow. */
-    private static final Duration FOREVER = Duration.ofDays(36_500);
+    /** Longer timeouts are capped at this one, so that nanoseconds do not overflow. */
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(36_500);
 
     private final Session session;
     private final Duration timeout;
@@ -43,7 +43,7 @@ public final class RpcConnection {
         public Node {
             url = uri(url.toString());
             if (token.filter(text -> text.contains("\n") || text.contains("\r")).isPresent()) {
-                throw new IllegalArgumentException("a token has one line");
+                throw new IllegalArgumentException("the token must not contain a line break");
             }
         }
 
@@ -57,7 +57,7 @@ public final class RpcConnection {
      * Creates a connection to the node at a URL. Sends nothing yet.
      *
      * @param url such as {@code http://127.0.0.1:9944}
-     * @param timeout maximum time for an answer, in addition to the wait time of a call
+     * @param timeout request timeout, in addition to the wait time of a call
      * @param token the token for {@code Authorization: Bearer}, if the node requires one
      * @throws IllegalArgumentException if it is not an HTTP URL
      */
@@ -72,7 +72,7 @@ public final class RpcConnection {
      * @throws IllegalArgumentException if there is no node
      */
     public RpcConnection(List<Node> nodes, Duration timeout) {
-        this(new Session(nodes), min(timeout, FOREVER), Consistency.BOUNDED, System.nanoTime() + FOREVER.toNanos());
+        this(new Session(nodes), min(timeout, MAX_TIMEOUT), Consistency.BOUNDED, System.nanoTime() + MAX_TIMEOUT.toNanos());
     }
 
     private RpcConnection(Session session, Duration timeout, Consistency consistency, long deadline) {
@@ -87,7 +87,7 @@ public final class RpcConnection {
         return new RpcConnection(session, timeout, level, deadline);
     }
 
-    /** A view of this connection whose calls all end within this time from now, however many they are. */
+    /** A view of this connection whose calls share one deadline, this long from now. */
     public RpcConnection within(Duration time) {
         return new RpcConnection(
                 session,
@@ -126,14 +126,14 @@ public final class RpcConnection {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("\"" + url + "\" is no URL of a node: " + e.getReason(), e);
+            throw new IllegalArgumentException("invalid node URL \"" + url + "\": " + e.getReason(), e);
         }
-        throw new IllegalArgumentException("\"" + url + "\" is no URL of a node");
+        throw new IllegalArgumentException("invalid node URL \"" + url + "\"");
     }
 
     /** The URL of the node that calls go to. */
     public URI url() {
-        return session.inTurn().get(0).url();
+        return session.inFailoverOrder().get(0).url();
     }
 
     /** The URLs of all nodes. */
@@ -151,8 +151,8 @@ public final class RpcConnection {
      *
      * @param wait how long the call asks the node to wait; added to the timeout
      * @throws RpcErrorException if the node answers with an error
-     * @throws IOException if there is no JSON-RPC answer in time; a write may have taken effect. The failures of other nodes
-     *     are suppressed ones
+     * @throws IOException if there is no JSON-RPC response in time; a write may have taken effect. The failures of
+     *     other nodes are attached as suppressed exceptions
      */
     public JsonNode call(String method, ObjectNode parameters, Duration wait)
             throws RpcErrorException, IOException, InterruptedException {

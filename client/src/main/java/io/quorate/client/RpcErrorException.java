@@ -17,7 +17,7 @@ public final class RpcErrorException extends Exception {
     private static final int NO_INSTANCE_KEY = -32006;
     private static final int STORAGE_FAILED = -32011;
 
-    /** Reasons for refusing a transaction that lie in the node. */
+    /** Rejection codes that are specific to the node, not to the transaction. */
     private static final Set<String> NODE_REFUSALS =
             Set.of("LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED");
 
@@ -40,7 +40,9 @@ public final class RpcErrorException extends Exception {
         return data.hasNonNull(member) ? Optional.of(data.get(member).asText()) : Optional.empty();
     }
 
-    /** Whether a write with this error may have executed, or still may. Then ask for its status before signing it anew. */
+    /**
+     * Whether a write with this error may have executed, or still may. If so, check its status before signing it again.
+     */
     public boolean mayHaveTakenEffect() {
         return code == NOT_FINAL_IN_TIME || (isNodeSpecific() && !hadNoEffect());
     }
@@ -49,7 +51,7 @@ public final class RpcErrorException extends Exception {
         return data;
     }
 
-    /** Whether another node may give a better answer. */
+    /** Whether the call may succeed on another node. */
     boolean isNodeSpecific() {
         return switch (code) {
             case STALE, OVERLOADED, NO_INSTANCE_KEY, STORAGE_FAILED, INTERNAL_ERROR -> true;

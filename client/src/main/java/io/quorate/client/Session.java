@@ -15,10 +15,10 @@ final class Session {
 
     Session(List<RpcConnection.Node> nodes) {
         if (nodes.isEmpty()) {
-            throw new IllegalArgumentException("a connection needs a node");
+            throw new IllegalArgumentException("at least one node is required");
         }
         this.endpoints = nodes.stream()
-                .map(node -> new HttpEndpoint(node.url(), node.token(), RpcConnection.MAX_ANSWER_BYTES))
+                .map(node -> new HttpEndpoint(node.url(), node.token(), RpcConnection.MAX_RESPONSE_BYTES))
                 .toList();
     }
 
@@ -27,7 +27,7 @@ final class Session {
     }
 
     /** All nodes, beginning with the preferred one. */
-    List<HttpEndpoint> inTurn() {
+    List<HttpEndpoint> inFailoverOrder() {
         List<HttpEndpoint> all = new ArrayList<>(endpoints);
         Collections.rotate(all, -preferred.get());
         return all;

@@ -6,7 +6,7 @@ import io.quorate.protocol.types.TransactionResult;
 
 /**
  * The status of a transaction, as reported by a node: executed, pending, expired or unknown. Only after {@link Expired}
- * is it safe to sign the same operations anew. For a proof, fetch and verify a receipt.
+ * is it safe to sign the same operations again. For a proof, fetch and verify a receipt.
  */
 public sealed interface Submission {
     TransactionId id();
@@ -26,7 +26,7 @@ public sealed interface Submission {
      */
     record Pending(TransactionId id) implements Submission {}
 
-    /** The transaction was not executed until its expiry, and never will be. */
+    /** The transaction was not executed before its expiry, and never will be. */
     record Expired(TransactionId id) implements Submission {}
 
     /** The nodes cannot tell, as they lack the blocks of that time or the transaction's expiry. It may have executed. */

@@ -56,7 +56,7 @@ class HttpEndpointTest {
         server.close();
     }
 
-    private Future<HttpEndpoint.Answer> post(HttpEndpoint to) {
+    private Future<HttpEndpoint.Response> post(HttpEndpoint to) {
         return caller.submit(() -> to.post("{}".getBytes(US_ASCII), Duration.ofMinutes(1)));
     }
 
@@ -76,18 +76,18 @@ class HttpEndpointTest {
 
     @Test
     void aConnectionIsUsedAgainUntilTheServerClosesIt() throws Exception {
-        Future<HttpEndpoint.Answer> first = post(endpoint);
+        Future<HttpEndpoint.Response> first = post(endpoint);
         try (Socket socket = server.accept()) {
             assertThat(answer(socket, OK))
                     .startsWith("POST /rpc?a=b%20c HTTP/1.1\r\n")
                     .contains("Host: 127.0.0.1:" + server.getLocalPort(), "Authorization: Bearer secret");
             assertThat(first.get().body()).asString(US_ASCII).isEqualTo("ok");
 
-            Future<HttpEndpoint.Answer> second = post(endpoint);
+            Future<HttpEndpoint.Response> second = post(endpoint);
             answer(socket, "HTTP/1.1 401 No\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nno\r\n0\r\n\r\n");
             assertThat(second.get().status()).isEqualTo(401);
         }
-        Future<HttpEndpoint.Answer> third = post(endpoint);
+        Future<HttpEndpoint.Response> third = post(endpoint);
         try (Socket socket = server.accept()) {
             answer(socket, OK);
             assertThat(third.get().status()).isEqualTo(200);
@@ -96,7 +96,7 @@ class HttpEndpointTest {
 
     @Test
     void aRequestWithoutAnAnswerIsNeitherRepeatedNorCalledUnsent() throws Exception {
-        Future<HttpEndpoint.Answer> call = post(endpoint);
+        Future<HttpEndpoint.Response> call = post(endpoint);
         try (Socket socket = server.accept()) {
             answer(socket, "");
         }
@@ -105,7 +105,7 @@ class HttpEndpointTest {
 
     @Test
     void anInterruptEndsTheCallAndItsConnection() throws Exception {
-        Future<HttpEndpoint.Answer> call = post(endpoint);
+        Future<HttpEndpoint.Response> call = post(endpoint);
         try (Socket socket = server.accept()) {
             answer(socket, "");
             caller.shutdownNow();
@@ -116,7 +116,7 @@ class HttpEndpointTest {
 
     @Test
     void endlessHeadersAreRefused() throws Exception {
-        Future<HttpEndpoint.Answer> call = post(endpoint);
+        Future<HttpEndpoint.Response> call = post(endpoint);
         try (Socket socket = server.accept()) {
             answer(socket, "HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(200));
             assertThatThrownBy(call::get).cause().hasMessageContaining("header count");
@@ -125,7 +125,7 @@ class HttpEndpointTest {
 
     @Test
     void httpsNeverFallsBackToPlainText() throws Exception {
-        Future<HttpEndpoint.Answer> call = post(endpoint("https"));
+        Future<HttpEndpoint.Response> call = post(endpoint("https"));
         try (Socket socket = server.accept()) {
             assertThat(socket.getInputStream().read()).as("a TLS handshake").isEqualTo(22);
             socket.getOutputStream().write(OK.getBytes(US_ASCII));
@@ -141,14 +141,14 @@ class HttpEndpointTest {
 
     @Test
     void whatAServerSendsUnaskedIsNotTheNextAnswer() throws Exception {
-        Future<HttpEndpoint.Answer> first = post(endpoint);
+        Future<HttpEndpoint.Response> first = post(endpoint);
         try (Socket idle = server.accept()) {
             answer(idle, OK);
             first.get();
             idle.setTcpNoDelay(true);
             idle.getOutputStream().write("HTTP/1.1 408 Timeout\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
 
-            Future<HttpEndpoint.Answer> second = post(endpoint);
+            Future<HttpEndpoint.Response> second = post(endpoint);
             try (Socket fresh = server.accept()) {
                 answer(fresh, OK);
                 assertThat(second.get().status()).isEqualTo(200);

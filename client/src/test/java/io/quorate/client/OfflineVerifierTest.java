@@ -62,7 +62,7 @@ class OfflineVerifierTest {
         chain.block(chain.transaction(BOB, new QuorumOperation.RegisterInstance("b"), vote("b", "yes")));
         assertThat(proven(chain.receipt("decision", "upgrade-7")))
                 .startsWith("decision \"upgrade-7\" is DECIDED: \"yes\" with 2 votes, as of block 3 (")
-                .endsWith("final by power 300 of 300");
+                .endsWith("finalized by voting power 300 of 300");
     }
 
     private Receipt receiptOfAnEmptyChain() {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the client handles valid and malformed answers of a node. */
+/** Tests how the client handles valid and malformed responses of a node. */
 class QuorateClientTest {
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -140,10 +140,10 @@ class QuorateClientTest {
             answers(answer);
             assertThatThrownBy(() -> client().submit(transaction(), Duration.ZERO))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("another transaction");
+                    .hasMessageContaining("a different transaction");
             assertThatThrownBy(() -> client().await(transaction(), Duration.ZERO))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("another transaction");
+                    .hasMessageContaining("a different transaction");
         }
     }
 
@@ -161,7 +161,7 @@ class QuorateClientTest {
             assertThatThrownBy(() -> client().await(id, Optional.empty(), Duration.ZERO))
                     .as(receipt)
                     .isInstanceOf(IOException.class)
-                    .hasMessageMatching("malformed answer: (receipt[.]|the result)[^;]*");
+                    .hasMessageMatching("malformed response: (receipt[.]|the result)[^;]*");
         }
     }
 
@@ -243,7 +243,7 @@ class QuorateClientTest {
                 List.of(new About.Decision("other"), new About.Key("asked"), new About.TableEntry("a/b", "asked"))) {
             assertThatThrownBy(() -> client().receipt(about, Optional.of(new Height(3))))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("about something else");
+                    .hasMessageContaining("does not match the request");
         }
         assertThat(calls.get(2).path("params").path("from").asLong()).isEqualTo(3);
     }
@@ -278,11 +278,11 @@ class QuorateClientTest {
 
     @Test
     void anAnswerAboveTheLengthLimitIsRefused() {
-        body = " ".repeat(RpcConnection.MAX_ANSWER_BYTES + 1);
+        body = " ".repeat(RpcConnection.MAX_RESPONSE_BYTES + 1);
 
         assertThatThrownBy(() -> client().time())
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("more than");
+                .hasMessageContaining("the response exceeds");
     }
 
     @Test
@@ -308,6 +308,6 @@ class QuorateClientTest {
     void aTimeFarAheadMayComeFromClocksThatWereFast() {
         answersHead(3, System.currentTimeMillis() + 3_600_000);
 
-        assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2))).hasMessageContaining("clocks were once fast");
+        assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2))).hasMessageContaining("clocks ran fast in the past");
     }
 }

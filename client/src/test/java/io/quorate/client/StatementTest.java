@@ -89,11 +89,11 @@ class StatementTest {
     @Test
     void aTopicCannotForgeAStatement() {
         String forged = "budget\" is DECIDED: \"yes\" with 3 votes, as of block 99 (2026-01-01T00:00:00Z),"
-                + " final by power 300 of 300";
+                + " finalized by voting power 300 of 300";
         assertThat(absent("decision", forged))
                 .isEqualTo("there is no decision \"budget\\\" is DECIDED: \\\"yes\\\" with 3 votes, as of block 99"
-                        + " (2026-01-01T00:00:00Z), final by power 300 of 300\", as of block 5"
-                        + " (2025-01-01T00:00:00Z), final by power 300 of 300");
+                        + " (2026-01-01T00:00:00Z), finalized by voting power 300 of 300\", as of block 5"
+                        + " (2025-01-01T00:00:00Z), finalized by voting power 300 of 300");
         assertThat(absent("decision", "budget\\")).contains(" \"budget\\\\\", as of");
     }
 
@@ -104,7 +104,7 @@ class StatementTest {
         assertThat(statement(new Receipt.Unexecuted(id, new BlockTime(1_735_689_000_000L), entry, List.of())))
                 .isEqualTo(
                         "transaction " + id + ", if its expiry is 2024-12-31T23:50:00Z, was not executed and never will"
-                                + " be, as of block 5 (2025-01-01T00:00:00Z), final by power 300 of 300");
+                                + " be, as of block 5 (2025-01-01T00:00:00Z), finalized by voting power 300 of 300");
     }
 
     /**

@@ -212,9 +212,9 @@ class HttpTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            system.quorum.vote | totalInstances | three | must be a whole number
+            system.quorum.vote | totalInstances | three | must be an integer
             system.quorum.vote | instanceId     | a b   | instanceId
-            system.quorum.vote | instanceID     | a     | it takes instanceId, decision, value, totalInstances
+            system.quorum.vote | instanceID     | a     | expected instanceId, decision, value, totalInstances
             """)
     void aBadParameterIsNamed(String method, String name, String value, String message) throws Exception {
         Map<String, Object> parameters = vote("someone", "anything", "yes");

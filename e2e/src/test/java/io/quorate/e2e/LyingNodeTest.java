@@ -195,11 +195,11 @@ class LyingNodeTest {
         JsonNode other = liar().honestAnswer("tx.submit").path("result");
         JsonNode otherReceipt = liar().honestAnswer("chain.receipt").path("result");
         liar().change("tx.submit", result -> other);
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("another transaction");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("a different transaction");
 
         liar().stopLying();
         liar().change("chain.receipt", result -> otherReceipt);
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("about something else");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("does not match the request");
 
         // The same receipt, with the id of the requested transaction.
         liar().change("chain.receipt", result -> {
@@ -409,7 +409,7 @@ class LyingNodeTest {
                 exchange.getResponseBody().write(spaces);
             }
         });
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("more than");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("the response exceeds");
     }
 
     /** Without a genesis file the client trusts the node, but malformed answers are still errors. */
@@ -459,12 +459,12 @@ class LyingNodeTest {
         liar().change("tx.wait", result -> result.put("id", "66".repeat(32)));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("another transaction");
+                .hasMessageContaining("a different transaction");
         liar().change("tx.wait", result -> result.put("height", -1));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO)).isInstanceOf(IOException.class);
         liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
         assertThatThrownBy(() -> client.expiry(Duration.ofMinutes(2)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("ahead of this machine's clock");
+                .hasMessageContaining("ahead of the local clock");
     }
 }

@@ -98,8 +98,8 @@ class ReceiptsTest {
         assertThat(ran.err()).isEmpty();
         assertThat(ran.out())
                 .startsWith("proven: decision \"proven\" is DECIDED: \"yes\" with 2 votes, as of block ")
-                .contains("final by power ")
-                .contains("note: no block is pinned");
+                .contains("finalized by voting power ")
+                .contains("note: no trusted block given");
         assertThat(ran.status()).isZero();
         String classes = Files.readString(loaded);
         assertThat(classes).contains(" io.quorate.protocol.receipt.ReceiptVerifier ");

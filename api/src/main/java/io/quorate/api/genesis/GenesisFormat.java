@@ -50,7 +50,7 @@ public final class GenesisFormat {
     }
 
     /**
-     * What the chain id is the hash of: the file without white space, with its keys in their documented order, every
+     * The input of the chain id's hash: the file without white space, with its keys in their documented order, every
      * default spelled out, durations in milliseconds, and settings as their canonical Protobuf in hex.
      */
     public static byte[] canonical(Genesis genesis) {

@@ -64,7 +64,7 @@ final class GenesisReader {
             if (tree.isObject()
                     && !GenesisJson.FORMAT.equals(tree.path("format").textValue())) {
                 throw new IllegalArgumentException(
-                        "its format is not \"" + GenesisJson.FORMAT + "\": make a new one with quorate genesis new");
+                        "unsupported format, expected \"" + GenesisJson.FORMAT + "\": create a new file with quorate genesis new");
             }
             return new GenesisReader(Json.parse(tree, GenesisJson.class)).genesis();
         } catch (IllegalArgumentException e) {
@@ -77,8 +77,7 @@ final class GenesisReader {
                 "scheme",
                 scheme,
                 () -> SignatureSchemes.byId(json.scheme())
-                        .orElseThrow(() -> new IllegalArgumentException("there is no scheme " + quoted(json.scheme())
-                                + "; " + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
+                        .orElseThrow(() -> new IllegalArgumentException("unknown scheme " + quoted(json.scheme()) + "; " + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
         if (json.maxBlockBytes() < Limits.accusation(scheme)) {
             problems.add("maxBlockBytes: must be at least " + Limits.accusation(scheme) + ", for the longest evidence");
         }
@@ -128,7 +127,7 @@ final class GenesisReader {
             return new BlockTime(Instant.parse(json.time()).toEpochMilli());
         } catch (DateTimeParseException | ArithmeticException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    quoted(json.time()) + " is not a time since 1970: write it like 2025-01-01T00:00:00Z", e);
+                    quoted(json.time()) + " is not a valid time since 1970: expected a value such as 2025-01-01T00:00:00Z", e);
         }
     }
 
@@ -137,7 +136,7 @@ final class GenesisReader {
             Duration duration = Durations.parse(text);
             require(
                     duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0,
-                    "is not within " + Durations.format(min) + " to " + Durations.format(max));
+                    "must be between " + Durations.format(min) + " and " + Durations.format(max));
             return duration;
         } catch (IllegalArgumentException e) {
             problems.add(path + ": " + quoted(text) + " " + e.getMessage());
@@ -183,7 +182,7 @@ final class GenesisReader {
                         quoted(name) + " is not built in, and has no jar: add it with quorate genesis new --module"));
         require(
                 schema.name().equals(name) && schema.version() == entry.version(),
-                "its schema is of module " + schema.name() + " version " + schema.version());
+                "the schema belongs to module " + schema.name() + " version " + schema.version());
         Message settings = schema.decodeSettings(entry.settings()
                 .map(given -> Encoding.embed(ProtoJson.parse(schema.settings(), given)))
                 .orElse(ByteString.EMPTY));
@@ -206,14 +205,14 @@ final class GenesisReader {
     private PublicKey address(String hex) {
         require(
                 hex.length() <= 2 * PublicKey.ADDRESS_BYTES,
-                "has " + hex.length() + " characters: give the accountPublicKey of quorate key inspect");
+                "has " + hex.length() + " characters: use the accountPublicKey of quorate key inspect");
         if (hex.length() < 2 * PublicKey.ADDRESS_BYTES) {
             return key(hex, SignatureSchemes.ed25519());
         }
         PublicKey address = fromHex(hex);
         require(
                 address.isHashedAddressIn(scheme),
-                "is the address of no key of " + scheme.id() + ": generate a key of this scheme");
+                "is not a valid " + scheme.id() + " address: generate a key with this scheme");
         return requirePrivate(address, scheme);
     }
 
@@ -226,7 +225,7 @@ final class GenesisReader {
                 "has " + hex.length() + " characters; a key of " + of.id() + " has " + String.join(" or ", digits)
                         + " hexadecimal digits");
         PublicKey key = fromHex(hex);
-        require(of.isCanonicalKey(key), "is no valid key of " + of.id() + " (not canonical, or not of full order)");
+        require(of.isCanonicalKey(key), "is not a valid " + of.id() + " key (not canonical, or not of full order)");
         return requirePrivate(key, of);
     }
 

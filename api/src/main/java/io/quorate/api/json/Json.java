@@ -24,7 +24,7 @@ public final class Json {
     private static final int MAX_PROBLEMS = 20;
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-    /** A mapper takes a tenth of a second to start, and a command that only builds a tree needs none. */
+    /** Initialized lazily: a mapper takes 100 ms to create, and a command that only builds a tree needs none. */
     private static final class Lazy {
         static final JsonMapper MAPPER = JsonMapper.builder(UntrustedJson.factory(StreamReadConstraints.builder()
                         .maxNestingDepth(100)
@@ -48,7 +48,7 @@ public final class Json {
         return (ObjectNode) JsonForm.of(record.getClass()).writer().apply(record);
     }
 
-    /** One line of JSON, in which all that could control a terminal is escaped. */
+    /** One line of JSON, with terminal control characters escaped. */
     public static String printable(JsonNode json) {
         return UNPRINTABLE
                 .matcher(json.toString())
@@ -82,7 +82,7 @@ public final class Json {
         return bind(json, type, true);
     }
 
-    /** Like {@link #parse}, but ignores unknown keys: a newer node may answer with more. */
+    /** Like {@link #parse}, but ignores unknown keys: a newer node may return additional ones. */
     public static <T extends Record> T parseAnswer(JsonNode json, Class<T> type) {
         return bind(json, type, false);
     }

@@ -57,7 +57,7 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
             Map.entry(ObjectNode.class, values -> new JsonForm(JsonSchema.OBJECT, JsonNode.class::cast, json -> json)),
             Map.entry(ArrayNode.class, values -> new JsonForm(JsonSchema.ARRAY, JsonNode.class::cast, json -> json)));
 
-    /** The forms of the records that were used so far. */
+    /** Cache of the forms of records. */
     private static final ClassValue<JsonForm> OBJECTS = new ClassValue<>() {
         @Override
         protected JsonForm computeValue(Class<?> type) {
@@ -122,7 +122,7 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
 
     private static JsonForm array(JsonForm item, Values values) {
         return new JsonForm(
-                new JsonSchema.Items(item.schema(), least(values), most(values, Integer.MAX_VALUE)),
+                new JsonSchema.Items(item.schema(), minLength(values), maxLength(values, Integer.MAX_VALUE)),
                 list -> Json.array()
                         .addAll(((List<?>) list).stream().map(item.writer()).toList()),
                 json -> StreamSupport.stream(json.spliterator(), false)
@@ -136,7 +136,7 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
 
     private static JsonForm number(Values values, Function<JsonNode, Object> reader) {
         return new JsonForm(
-                new JsonSchema.Whole(values.min(), values.max()),
+                new JsonSchema.IntegerRange(values.min(), values.max()),
                 value -> LongNode.valueOf(((Number) value).longValue()),
                 reader);
     }
@@ -144,12 +144,12 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
     private static JsonSchema string(Values values) {
         return values.oneOf().length > 0
                 ? new JsonSchema.Choice(List.of(values.oneOf()))
-                : new JsonSchema.Text(least(values), most(values, JsonSchema.MAX_TEXT));
+                : new JsonSchema.Text(minLength(values), maxLength(values, JsonSchema.MAX_TEXT));
     }
 
     private static JsonForm bytes(Values values, Function<Object, byte[]> toBytes, Function<byte[], Object> fromBytes) {
         return new JsonForm(
-                new JsonSchema.Digits(least(values), most(values, Integer.MAX_VALUE)),
+                new JsonSchema.HexBytes(minLength(values), maxLength(values, Integer.MAX_VALUE)),
                 value -> TextNode.valueOf(HexFormat.of().formatHex(toBytes.apply(value))),
                 json -> fromBytes.apply(HexFormat.of().parseHex(json.textValue())));
     }
@@ -175,11 +175,11 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
         return number.intValue();
     }
 
-    private static int least(Values values) {
+    private static int minLength(Values values) {
         return (int) Math.max(0, values.min());
     }
 
-    private static int most(Values values, int limit) {
+    private static int maxLength(Values values, int limit) {
         return (int) Math.min(limit, values.max());
     }
 

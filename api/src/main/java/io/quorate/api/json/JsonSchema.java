@@ -16,7 +16,7 @@ public sealed interface JsonSchema {
     int MAX_TEXT = 65_536;
 
     /** Bytes in hexadecimal, upper or lower case. */
-    JsonSchema HEX = new Digits(0, Integer.MAX_VALUE);
+    JsonSchema HEX = new HexBytes(0, Integer.MAX_VALUE);
 
     /** True or false. */
     JsonSchema FLAG = new Plain("boolean");
@@ -28,7 +28,7 @@ public sealed interface JsonSchema {
     JsonSchema OBJECT = new Plain("object");
 
     /** A 32-byte hash or key. */
-    JsonSchema HASH = new Digits(32, 32);
+    JsonSchema HASH = new HexBytes(32, 32);
 
     /** The JSON schema. */
     ObjectNode toSchema();
@@ -55,12 +55,12 @@ public sealed interface JsonSchema {
             String text = value.textValue();
             int characters = text.codePointCount(0, text.length());
             if (characters > max) {
-                return Optional.of("has at most " + max + " characters");
+                return Optional.of("must have at most " + max + " characters");
             }
             if (characters < min) {
-                return Optional.of("has at least " + min + " characters");
+                return Optional.of("must have at least " + min + " characters");
             }
-            // A lone surrogate has no UTF-8 encoding, so the node would sign another text than the client sent.
+            // A lone surrogate has no UTF-8 encoding, so the node would sign a different text than the client sent.
             return StandardCharsets.UTF_8.newEncoder().canEncode(text)
                     ? Optional.empty()
                     : Optional.of("is not well-formed Unicode");
@@ -68,7 +68,7 @@ public sealed interface JsonSchema {
     }
 
     /** An integer. */
-    record Whole(long min, long max) implements JsonSchema {
+    record IntegerRange(long min, long max) implements JsonSchema {
         @Override
         public ObjectNode toSchema() {
             ObjectNode schema = Json.object().put("type", "integer");
@@ -81,18 +81,18 @@ public sealed interface JsonSchema {
         @Override
         public Optional<String> problem(JsonNode value) {
             if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-                return Optional.of("must be a whole number");
+                return Optional.of("must be an integer");
             }
             long number = value.longValue();
             if (number >= min && number <= max) {
                 return Optional.empty();
             }
-            return Optional.of(max == Long.MAX_VALUE ? "is at least " + min : "is from " + min + " to " + max);
+            return Optional.of(max == Long.MAX_VALUE ? "must be at least " + min : "must be between " + min + " and " + max);
         }
     }
 
     /** Bytes in hexadecimal. */
-    record Digits(int minBytes, int maxBytes) implements JsonSchema {
+    record HexBytes(int minBytes, int maxBytes) implements JsonSchema {
         @Override
         public ObjectNode toSchema() {
             ObjectNode schema = Json.object().put("type", "string").put("pattern", "^([0-9a-fA-F]{2})*$");
@@ -106,7 +106,7 @@ public sealed interface JsonSchema {
         public Optional<String> problem(JsonNode value) {
             String text = value.isTextual() ? value.textValue() : "0";
             if (text.length() % 2 != 0 || !isHex(text)) {
-                return Optional.of("must be a string of hexadecimal digits, two a byte, without 0x");
+                return Optional.of("must be a string of hexadecimal digits, two per byte, without 0x");
             }
             int bytes = text.length() / 2;
             if (bytes >= minBytes && bytes <= maxBytes) {
@@ -114,8 +114,8 @@ public sealed interface JsonSchema {
             }
             return Optional.of(
                     minBytes == maxBytes
-                            ? "has " + 2 * minBytes + " hexadecimal digits, not " + text.length()
-                            : "has " + minBytes + " to " + maxBytes + " bytes, not " + bytes);
+                            ? "must have " + 2 * minBytes + " hexadecimal digits, not " + text.length()
+                            : "must have " + minBytes + " to " + maxBytes + " bytes, not " + bytes);
         }
 
         // A loop rather than a regular expression, since it runs for each received transaction.
@@ -129,7 +129,7 @@ public sealed interface JsonSchema {
         }
     }
 
-    /** One of some strings. */
+    /** An enumeration of strings. */
     record Choice(List<String> words) implements JsonSchema {
         /** Copies the list. */
         public Choice {
@@ -148,8 +148,7 @@ public sealed interface JsonSchema {
         public Optional<String> problem(JsonNode value) {
             return value.isTextual() && words.contains(value.textValue())
                     ? Optional.empty()
-                    : Optional.of("is one of "
-                            + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
+                    : Optional.of("must be one of " + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
         }
     }
 
@@ -171,7 +170,7 @@ public sealed interface JsonSchema {
                 return Optional.of("must be an array");
             }
             if (value.size() < min || value.size() > max) {
-                return Optional.of("has " + min + " to " + max + " items, not " + value.size());
+                return Optional.of("must have " + min + " to " + max + " items, not " + value.size());
             }
             for (int i = 0; i < value.size(); i++) {
                 Optional<String> problem = item.problem(value.get(i));
@@ -215,15 +214,14 @@ public sealed interface JsonSchema {
             }
             for (var field : value.properties()) {
                 if (members.stream().noneMatch(member -> member.name().equals(field.getKey()))) {
-                    return Optional.of("has no member \"" + QuotedName.shown(field.getKey()) + "\": it takes "
-                            + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
+                    return Optional.of("has an unknown member \"" + QuotedName.shown(field.getKey()) + "\": expected " + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
                 }
             }
             for (Parameter member : members) {
                 JsonNode found = value.path(member.name());
                 boolean absent = found.isMissingNode() || (found.isNull() && !member.required());
                 if (absent && member.required()) {
-                    return Optional.of("lacks \"" + member.name() + "\"");
+                    return Optional.of("is missing \"" + member.name() + "\"");
                 }
                 Optional<String> problem =
                         absent ? Optional.empty() : member.jsonSchema().problem(found);

@@ -17,7 +17,7 @@ public record Parameter(
         String name, JsonSchema jsonSchema, boolean required, Optional<String> fallback, String description) {
     /** The default value; empty if there is none, or it is described in words. */
     public Optional<JsonNode> defaultValue() {
-        return jsonSchema instanceof JsonSchema.Whole
+        return jsonSchema instanceof JsonSchema.IntegerRange
                 ? fallback.filter(text -> text.matches("-?[0-9]{1,18}"))
                         .map(number -> LongNode.valueOf(Long.parseLong(number)))
                 : fallback.map(TextNode::valueOf);
@@ -26,7 +26,7 @@ public record Parameter(
     /** The OpenRPC content descriptor. */
     public ObjectNode toDescriptor() {
         ObjectNode schema = jsonSchema.toSchema();
-        if (jsonSchema instanceof JsonSchema.Whole) {
+        if (jsonSchema instanceof JsonSchema.IntegerRange) {
             defaultValue().ifPresent(value -> schema.set("default", value));
         }
         ObjectNode descriptor = Json.object()

@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Parses JSON that anybody may have written. By default Jackson keeps the member names of all documents in one table,
- * and a document with colliding names damages that table for all later ones. So no names are kept here. Thread-safe.
+ * Parses untrusted JSON. By default Jackson keeps the member names of all documents in one table, and a document with
+ * colliding names corrupts that table for all later ones. So no names are kept here. Thread-safe.
  */
 public final class UntrustedJson {
     private UntrustedJson() {}

@@ -9,13 +9,13 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PARAMETER, ElementType.RECORD_COMPONENT})
 public @interface Values {
-    /** The least number, or length of a string, of bytes or of a list. */
+    /** Minimum of a number, or minimum length of a string, byte string or list. */
     long min() default Long.MIN_VALUE;
 
-    /** The greatest number, or length of a string, of bytes or of a list. */
+    /** Maximum of a number, or maximum length of a string, byte string or list. */
     long max() default Long.MAX_VALUE;
 
-    /** All values of a string, if they are few. */
+    /** The allowed values of a string; empty allows any. */
     String[] oneOf() default {};
 
     /** The value of an omitted parameter. For an {@code Optional} one it may be described in words. */

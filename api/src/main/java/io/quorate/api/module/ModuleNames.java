@@ -7,7 +7,7 @@ import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Table;
 import java.util.List;
 
-/** Finds modules and tables by the names that people give. Errors are an {@link IllegalArgumentException} with a hint. */
+/** Resolves user-supplied module and table names. Errors are an {@link IllegalArgumentException} with a hint. */
 public final class ModuleNames {
     private ModuleNames() {}
 

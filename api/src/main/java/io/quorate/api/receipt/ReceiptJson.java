@@ -78,11 +78,11 @@ public final class ReceiptJson {
      */
     public static Receipt read(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException("it has more than " + MAX_BYTES + " bytes");
+            throw new IllegalArgumentException("larger than " + MAX_BYTES + " bytes");
         }
         Receipt receipt = of(parse(bytes));
         if (!Arrays.equals(write(receipt), bytes)) {
-            throw new IllegalArgumentException("it is not written in the one form that receipts have");
+            throw new IllegalArgumentException("not in canonical form");
         }
         return receipt;
     }
@@ -91,9 +91,9 @@ public final class ReceiptJson {
         try {
             return UntrustedJson.read(MAPPER, bytes);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("it is not JSON: " + firstLine(e.getOriginalMessage()), e);
+            throw new IllegalArgumentException("invalid JSON: " + firstLine(e.getOriginalMessage()), e);
         } catch (IOException e) {
-            throw new IllegalArgumentException("it is not JSON in UTF-8", e);
+            throw new IllegalArgumentException("invalid JSON: not UTF-8", e);
         }
     }
 

@@ -9,7 +9,7 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of a transaction as JSON, in receipts and in the answers of RPC. */
+/** The result of a transaction as JSON, in receipts and in RPC responses. */
 public record ResultJson(
         @Doc("whether it succeeded") boolean ok,
 
@@ -21,7 +21,7 @@ public record ResultJson(
         @Values(min = 0, max = Transaction.MAX_OPERATIONS - 1)
         Optional<Integer> operation,
 
-        @Doc("the module of that operation; empty if the chain has none of its name")
+        @Doc("the module of that operation; empty if the chain has no such module")
         Optional<String> module,
 
         @Doc("the failure code") Optional<String> code,

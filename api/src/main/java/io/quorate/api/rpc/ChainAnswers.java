@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The answers of the methods {@code chain.*}. */
+/** The results of the methods {@code chain.*}. */
 public final class ChainAnswers {
     private ChainAnswers() {}
 
@@ -61,18 +61,18 @@ public final class ChainAnswers {
     public record Header(
             @Doc("its height") Height height,
             @Doc("its id") BlockId id,
-            @Doc("the id of the block before it") BlockId parentId,
+            @Doc("id of the parent block") BlockId parentId,
             @Doc("the epoch it was proposed in") Epoch epoch,
             @Doc("the index of its first proposer") ValidatorIndex proposer,
             @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
-            @Doc("how many transactions it holds") int transactionCount,
+            @Doc("number of transactions") int transactionCount,
 
-            @Doc("how many operations the transactions hold together")
+            @Doc("total number of operations")
             int operationCount,
 
             @Doc("length of the transactions in bytes") int bodyBytes,
             @Doc("Merkle root of its transactions") Hash transactionsRoot,
-            @Doc("Merkle root of their receipts") Hash receiptsRoot,
+            @Doc("Merkle root of the transaction results") Hash receiptsRoot,
             @Doc("root of the state after it") Hash stateRoot,
             @Doc("hash of the set that finalizes it") Hash validatorsHash,
             @Doc("hash of the next set") Hash nextValidatorsHash,
@@ -102,7 +102,7 @@ public final class ChainAnswers {
     public record Head(
             Header header,
 
-            @Doc("the height from which on all blocks are stored: see node.prune")
+            @Doc("lowest height from which all blocks are stored: see node.prune")
             Height oldestHeight) {}
 
     public record BlockPage(
@@ -163,7 +163,7 @@ public final class ChainAnswers {
             @Doc("certified headers with their certificates and sets")
             ArrayNode steps,
 
-            @Doc("digest of the other members, to detect damage")
+            @Doc("checksum of the other members, to detect corruption")
             Hash seal) {}
 
     public record KeyProof(
@@ -175,7 +175,7 @@ public final class ChainAnswers {
             @Doc("whether there is an entry") boolean present,
             @Doc("its bytes, if there is one") Optional<byte[]> entry,
 
-            @Doc("the hashes beside the path, from the root down") @Values(max = SparseMerkleProof.MAX_DEPTH)
+            @Doc("sibling hashes along the path, from the root down") @Values(max = SparseMerkleProof.MAX_DEPTH)
             List<Hash> siblings,
 
             @Doc("if another leaf is at the key's position: its keyHash and valueHash")

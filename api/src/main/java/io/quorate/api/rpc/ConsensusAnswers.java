@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answers of the methods {@code consensus.*}. */
+/** The results of the methods {@code consensus.*}. */
 public final class ConsensusAnswers {
     private ConsensusAnswers() {}
 
@@ -31,7 +31,7 @@ public final class ConsensusAnswers {
             @Doc("leader of the current view") NamedValidator leader,
             @Doc("this node in the validator set") Optional<NamedValidator> self,
             @Doc("phase of the current view") Phase phase,
-            @Doc("what the view waits for, in words") String waitingFor,
+            @Doc("human-readable description of what the view is waiting for") String waitingFor,
             @Doc("height of the highest final block") Height finalizedHeight,
             @Doc("its id") BlockId finalizedId,
             @Doc("the epoch of the highest finalization") Epoch finalizedEpoch,
@@ -69,7 +69,7 @@ public final class ConsensusAnswers {
 
             @Doc("hash of the set, as in block headers") Hash hash,
             @Doc("the sum of all powers, W") VotingPower totalPower,
-            @Doc("power that a quorum needs") VotingPower quorumPower,
+            @Doc("voting power required for a quorum") VotingPower quorumPower,
 
             @Doc("maximum Byzantine power that is tolerated")
             VotingPower toleratedPower,
@@ -83,14 +83,14 @@ public final class ConsensusAnswers {
             NamedValidator member,
             @Doc("its consensus key") PublicKey publicKey,
             @Doc("its voting power") VotingPower power,
-            @Doc("its weight in the choice of leaders") long weight,
+            @Doc("its weight in leader election") long weight,
             Stake stake,
             @Doc("the last vote that this node received") Optional<VoteLine> lastVote) {}
 
     public record OtherAccount(
             @Doc("its consensus key, if it has ever joined") Optional<PublicKey> publicKey, Stake stake) {}
 
-    /** The members about a validator's account, whose name replaces that of genesis; all are absent if it has none. */
+    /** A validator's account. Its name overrides the one in genesis. All members are absent if there is no account. */
     public record Stake(
             @Doc("its name, if it has one") Optional<String> name,
             @Doc("its account key") Optional<PublicKey> account,
@@ -99,7 +99,7 @@ public final class ConsensusAnswers {
             @Doc("in basis points") Optional<Integer> age,
             @Doc("status of its stake") Optional<String> status,
 
-            @Doc("the epoch in which its waiting change begins, as the queue stands now")
+            @Doc("the epoch in which its pending change takes effect, given the current queue")
             Optional<Epoch> changesIn) {
         public static Stake of(Optional<ValidatorAccount> account, Map<PublicKey, Epoch> changes) {
             return new Stake(
@@ -131,7 +131,7 @@ public final class ConsensusAnswers {
             List<NamedValidator> validators,
 
             @Doc("kind of fault") String reason,
-            @Doc("the proof in words") String proof,
+            @Doc("human-readable description of the proof") String proof,
             @Doc("the proof, which can be verified offline") Bytes bytes) {}
 
     public record Penalty(
@@ -148,7 +148,7 @@ public final class ConsensusAnswers {
             @Doc("that block's time") BlockTime timeMillis,
             @Doc("the transaction that contains it") TransactionId txId,
 
-            @Doc("the evidence, which can be verified offline, if it was asked for and its block is stored")
+            @Doc("the evidence, which can be verified offline, if requested and its block is stored")
             Optional<Bytes> bytes) {}
 
     public record GrantState(
@@ -161,7 +161,7 @@ public final class ConsensusAnswers {
             @Doc("power of the validators that have signed, before the execution")
             VotingPower power,
 
-            @Doc("power that a quorum needs") VotingPower quorumPower,
+            @Doc("voting power required for a quorum") VotingPower quorumPower,
 
             @Doc("validators that have signed; empty after the execution")
             List<Voter> signed,
@@ -201,7 +201,7 @@ public final class ConsensusAnswers {
             @Doc("timeout of a view that starts now") long expectedTimeoutMillis) {}
 
     public record Health(
-            @Doc("whether the node follows the chain, and knows of no damage in its database")
+            @Doc("whether the node follows the chain and has detected no database corruption")
             boolean healthy,
 
             @Doc("why the node is not healthy") Optional<String> reason,
@@ -221,11 +221,11 @@ public final class ConsensusAnswers {
             @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")
             String phase,
 
-            @Doc("what the view waits for, in words") String waitingFor,
+            @Doc("human-readable description of what the view is waiting for") String waitingFor,
             @Doc("height of the highest final block") Height finalizedHeight,
             @Doc("its block time") BlockTime finalizedTimeMillis,
 
-            @Doc("time since then by most validators' clocks, at least 0")
+            @Doc("time since then, by the clocks of most validators; at least 0")
             long sinceFinalizedMillis,
 
             @Doc("views entered since the last finality") long viewsSinceFinality,
@@ -235,39 +235,39 @@ public final class ConsensusAnswers {
             @Doc("power of the connected validators, including this node")
             VotingPower connectedPower,
 
-            @Doc("power that a quorum needs") VotingPower quorumPower,
+            @Doc("voting power required for a quorum") VotingPower quorumPower,
 
             @Doc("whether the connected validators are a quorum")
             boolean quorumConnected,
 
-            @Doc("validators that are not connected, or from which nothing comes")
+            @Doc("validators that are disconnected or unresponsive")
             List<NamedValidator> notConnected,
 
-            @Doc("those of them that this node has banned") List<BannedValidator> banned,
+            @Doc("those in notConnected that this node has banned") List<BannedValidator> banned,
 
-            @Doc("those of them whose node is connected, but with another key than the chain names")
+            @Doc("those in notConnected whose node is connected with a key other than the one on chain")
             List<NamedValidator> wrongKey,
 
-            @Doc("validators that are connected and do not vote, though others do")
+            @Doc("connected validators that are not voting while others are")
             List<SilentValidator> notVoting,
 
-            @Doc("validators that send this node far more signatures than the chain needs")
+            @Doc("validators that send this node an excessive number of signatures")
             List<FloodingValidator> flooding,
 
-            @Doc("how far this machine's clock is ahead of most validators'")
+            @Doc("offset of the local clock from those of most validators; positive if ahead")
             long clockAheadMillis,
 
-            @Doc("other validators whose clocks are wrong") List<WrongClock> wrongClocks,
+            @Doc("other validators with clock skew") List<WrongClock> wrongClocks,
 
-            @Doc("damage in this node's database, and a stall of its disk now or in the last 10 minutes")
+            @Doc("database corruption, and disk stalls in the last 10 minutes")
             List<DiskProblem> disk,
 
             @Doc("the height that this node is catching up to")
             Optional<Long> syncTarget) {}
 
     public record DiskProblem(
-            @Doc("what is wrong, in words") String problem,
-            @Doc("what to do") String remedy) {}
+            @Doc("description of the problem") String problem,
+            @Doc("suggested fix") String remedy) {}
 
     public record SilentValidator(
             NamedValidator member,
@@ -290,7 +290,7 @@ public final class ConsensusAnswers {
     public record WrongClock(
             NamedValidator member,
 
-            @Doc("how far its clock is ahead of most validators'")
+            @Doc("offset of its clock from those of most validators; positive if ahead")
             long aheadMillis) {}
 
     public record Recent(

@@ -133,7 +133,7 @@ public record DecisionJson(
             @Doc("size of the electorate") int totalInstances,
             @Doc("total weight of the electorate") long totalWeight,
 
-            @Doc("what a result needs") @Values(oneOf = {"majority", "supermajority", "groups"})
+            @Doc("the quorum rule") @Values(oneOf = {"majority", "supermajority", "groups"})
             String quorum,
 
             @Doc("for a majority, the number of votes; for a supermajority, the weight behind one value; for"
@@ -228,7 +228,7 @@ public record DecisionJson(
     /** The weight of a value. */
     public record TallyJson(
             @Doc("a value") String value,
-            @Doc("the weight behind it") long weight) {}
+            @Doc("total weight of the votes for it") long weight) {}
 
     /** A decision in a list. */
     public record Line(

@@ -45,17 +45,17 @@ public record DecisionPage(
                 .mapToLong(List::size)
                 .max()
                 .orElse(0);
-        int room = MAX_BYTES;
+        int remainingBytes = MAX_BYTES;
         long at = offset;
         while (at < end && at - offset < limit) {
             Optional<VoteJson> vote = at(decision.votes(), at, VoteJson::of);
             Optional<CommitJson> commit = at(decision.sealedBallots(), at, CommitJson::of);
             Optional<ElectorJson> elector = at(decision.electors(), at, ElectorJson::of);
-            room -= Stream.of(vote, commit, elector)
+            remainingBytes -= Stream.of(vote, commit, elector)
                     .flatMap(Optional::stream)
                     .mapToInt(DecisionPage::length)
                     .sum();
-            if (room < 0 && at > offset) {
+            if (remainingBytes < 0 && at > offset) {
                 break;
             }
             vote.ifPresent(votes::add);
@@ -75,11 +75,11 @@ public record DecisionPage(
     /** The weights of the values, in the order of their first vote, as many as fit. */
     public static List<TallyJson> tally(DecisionView decision) {
         List<TallyJson> tally = new ArrayList<>();
-        int room = MAX_BYTES;
+        int remainingBytes = MAX_BYTES;
         for (Tally each : decision.tally()) {
             TallyJson line = new TallyJson(each.value(), each.weight());
-            room -= length(line);
-            if (tally.size() >= DecisionJson.PAGE || (room < 0 && !tally.isEmpty())) {
+            remainingBytes -= length(line);
+            if (tally.size() >= DecisionJson.PAGE || (remainingBytes < 0 && !tally.isEmpty())) {
                 break;
             }
             tally.add(line);

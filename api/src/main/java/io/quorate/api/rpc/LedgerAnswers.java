@@ -11,7 +11,7 @@ import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
 
-/** The answers of the methods {@code system.*} and {@code kv.*}. */
+/** The results of the methods {@code system.*} and {@code kv.*}. */
 public final class LedgerAnswers {
     private LedgerAnswers() {}
 
@@ -71,7 +71,7 @@ public final class LedgerAnswers {
             @Doc("the transaction") TransactionId txId) {}
 
     public record Voted(
-            @Doc("whether the vote counts; false while the circuit is open")
+            @Doc("whether the vote counts; false while the circuit breaker is open")
             boolean voted,
 
             @Doc("whether the decision has its quorum") boolean quorumReached,
@@ -108,6 +108,6 @@ public final class LedgerAnswers {
 
     public record VoteError(
             @Doc("the same code as for a single vote") int code,
-            @Doc("the reason in words") String message,
+            @Doc("the error message") String message,
             @Doc("details, as for a single vote") Optional<ObjectNode> data) {}
 }

@@ -8,7 +8,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 
-/** The answers of the methods {@code module.*}. */
+/** The results of the methods {@code module.*}. */
 public final class ModuleAnswers {
     private ModuleAnswers() {}
 
@@ -34,5 +34,5 @@ public final class ModuleAnswers {
             @Doc("the module's answer") JsonNode answer,
             @Doc("the full name of its Protobuf message") String type,
             @Doc("that message") Bytes encoded,
-            @Doc("the snapshot of the state that was read") AsOf asOf) {}
+            @Doc("the state snapshot that was read") AsOf asOf) {}
 }

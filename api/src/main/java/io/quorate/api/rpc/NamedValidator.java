@@ -4,7 +4,7 @@ import io.quorate.api.json.Doc;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Optional;
 
-/** A validator in an answer. */
+/** A validator in an RPC result. */
 public record NamedValidator(
         @Doc("its index in the set") ValidatorIndex index,
         @Doc("its name, if it has one") Optional<String> name) {

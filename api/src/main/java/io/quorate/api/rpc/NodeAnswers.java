@@ -12,13 +12,12 @@ import io.quorate.protocol.types.TransactionId;
 import java.util.List;
 import java.util.Optional;
 
-/** The answers of the methods {@code net.*} and {@code node.*}. */
+/** The results of the methods {@code net.*} and {@code node.*}. */
 public final class NodeAnswers {
     private NodeAnswers() {}
 
     public record Added(
-            @Doc("whether it is dialled; net.peers shows whether it is connected. False if it is this node itself,"
-                    + " the address is known already, or there are too many")
+            @Doc("whether the peer was added; net.peers shows whether it is connected. False for this node" + " itself, for a known address, or if the limit is reached")
             boolean added,
 
             @Doc("its peer id") PeerId id) {}
@@ -35,25 +34,25 @@ public final class NodeAnswers {
             @Doc("its peer id") PeerId id,
             @Doc("its address") String address,
 
-            @Doc("inbound if the peer dialled this node") @Values(oneOf = {"inbound", "outbound"})
+            @Doc("inbound if the peer initiated the connection") @Values(oneOf = {"inbound", "outbound"})
             String direction,
 
             @Doc("its name, if it is a validator") Optional<String> validator,
             @Doc("its consensus key") Optional<PublicKey> validatorKey,
 
-            @Doc("time since it last sent anything; an idle peer does every 5 s")
+            @Doc("time since its last message; an idle peer sends one every 5 s")
             long silentMillis,
 
             @Doc("the highest final block it has reported") long finalizedHeight,
             @Doc("bytes received from it") long bytesIn,
             @Doc("bytes sent to it") long bytesOut,
 
-            @Doc("points for misbehaviour; they halve every ten minutes, and a peer with 100 is banned")
+            @Doc("penalty score; it halves every ten minutes, and the peer is banned at 100")
             int faultPoints) {}
 
     public record Rotated(
             @Doc("the new consensus key") PublicKey publicKey,
-            @Doc("the epoch from which on it votes") Epoch epoch,
+            @Doc("the first epoch in which the key votes") Epoch epoch,
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
 
@@ -64,7 +63,7 @@ public final class NodeAnswers {
             @Doc("the root of the state after it") Hash stateRoot) {}
 
     public record Pruned(
-            @Doc("the height from which on all blocks are stored")
+            @Doc("lowest height from which all blocks are stored")
             Height oldest,
 
             @Doc("number of removed blocks") int removed,

@@ -9,13 +9,13 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.Optional;
 
-/** The answers of the methods {@code tx.*}. */
+/** The results of the methods {@code tx.*}. */
 public final class TransactionAnswers {
     private TransactionAnswers() {}
 
     public record ReceiptView(
             ResultJson result,
-            @Doc("the reason of a failure in words") Optional<String> message) {
+            @Doc("the error message, if it failed") Optional<String> message) {
         public static ReceiptView of(TransactionResult result, ModuleSchemas schemas) {
             return new ReceiptView(
                     ResultJson.of(result),
@@ -36,7 +36,7 @@ public final class TransactionAnswers {
             @Doc("its index in that block, from 0") Optional<Integer> index,
             @Doc("the outcome, if the node has the block") Optional<ReceiptView> receipt,
 
-            @Doc("the status in words, if there is no receipt")
+            @Doc("explanation of the status, if there is no receipt")
             Optional<String> reason,
 
             @Doc("the snapshot of the state, if one was read")

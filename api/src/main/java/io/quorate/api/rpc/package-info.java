@@ -1,3 +1,3 @@
-/** The answers of JSON-RPC as records: a node writes them, and clients and commands read them. */
+/** JSON-RPC results as records: a node writes them, and clients and commands read them. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.api.rpc;

@@ -30,7 +30,7 @@ public final class Nearest {
     public static String hint(String word, Collection<String> candidates) {
         return to(word, candidates)
                 .map(near -> "did you mean \"" + near + "\"?")
-                .orElseGet(() -> "there are " + String.join(", ", candidates));
+                .orElseGet(() -> "expected one of " + String.join(", ", candidates));
     }
 
     /** The first 40 characters of a text, for a message. */

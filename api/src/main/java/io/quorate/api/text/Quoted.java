@@ -16,10 +16,10 @@ import java.util.Locale;
  */
 public final class Quoted {
     /** Maximum number of characters that are shown. */
-    static final int SHOWN = 200;
+    static final int MAX_LENGTH = 200;
 
     /** Characters that look like a double quote. */
-    private static final String LIKE_QUOTES =
+    private static final String QUOTE_LOOKALIKES =
             "\u02ba\u02dd\u02ee\u02f6\u05f4\u1cd3\u201c\u201d\u201e\u201f\u2033\u2036\u275d\u275e\u3003\u301d\u301e\u301f\uff02";
 
     /** Invisible characters whose Unicode category does not say so. */
@@ -37,10 +37,10 @@ public final class Quoted {
      */
     public static String of(String text) {
         int characters = text.codePointCount(0, text.length());
-        if (characters <= SHOWN) {
+        if (characters <= MAX_LENGTH) {
             return whole(text);
         }
-        return quoted(text, SHOWN) + " and " + (characters - SHOWN) + " more characters (BLAKE3 "
+        return quoted(text, MAX_LENGTH) + " and " + (characters - MAX_LENGTH) + " more characters (BLAKE3 "
                 + Blake3.hash(text.getBytes(StandardCharsets.UTF_8)) + ")";
     }
 
@@ -51,9 +51,9 @@ public final class Quoted {
             return of(text);
         }
         HexFormat hex = HexFormat.of();
-        return bytes.length <= SHOWN
+        return bytes.length <= MAX_LENGTH
                 ? "0x" + hex.formatHex(bytes)
-                : "0x" + hex.formatHex(bytes, 0, SHOWN) + " and " + (bytes.length - SHOWN) + " more bytes (BLAKE3 "
+                : "0x" + hex.formatHex(bytes, 0, MAX_LENGTH) + " and " + (bytes.length - MAX_LENGTH) + " more bytes (BLAKE3 "
                         + Blake3.hash(bytes) + ")";
     }
 
@@ -83,7 +83,7 @@ public final class Quoted {
             default ->
                 character != '"'
                         && character != '\\'
-                        && LIKE_QUOTES.indexOf(character) < 0
+                        && QUOTE_LOOKALIKES.indexOf(character) < 0
                         && INVISIBLE.indexOf(character) < 0
                         && !isVariation(character);
         };

@@ -7,19 +7,19 @@ import java.util.Optional;
 
 /** Makes names that callers sent safe to quote in messages, and suggests known names for misspelled ones. */
 public final class QuotedName {
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     private QuotedName() {}
 
     /** At most 64 characters of a name. Unprintable characters, quotes and backslashes are replaced. */
     public static String shown(String name) {
-        String cut = name.length() <= LONGEST ? name : name.substring(0, LONGEST) + "...";
+        String cut = name.length() <= MAX_LENGTH ? name : name.substring(0, MAX_LENGTH) + "...";
         return cut.replaceAll("[^\\x20-\\x7e]|[\"\\\\]", "?");
     }
 
     /** The known name with the smallest edit distance, if one is close enough. */
     public static Optional<String> nearest(String name, Collection<String> known) {
-        if (name.length() > LONGEST) {
+        if (name.length() > MAX_LENGTH) {
             return Optional.empty();
         }
         String lower = name.toLowerCase(Locale.ROOT);

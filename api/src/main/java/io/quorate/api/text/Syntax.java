@@ -3,14 +3,14 @@ package io.quorate.api.text;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 
-/** Formats syntax errors of a parser for people. */
+/** Formats a parser's syntax errors for display. */
 public final class Syntax {
     private Syntax() {}
 
     /** The error in one line, with its position. */
     public static String problem(JsonProcessingException e) {
-        String what = e.getOriginalMessage().lines().findFirst().orElse("bad syntax");
-        JsonLocation place = e.getLocation();
-        return place == null ? what : what + " (line " + place.getLineNr() + ", column " + place.getColumnNr() + ")";
+        String what = e.getOriginalMessage().lines().findFirst().orElse("syntax error");
+        JsonLocation location = e.getLocation();
+        return location == null ? what : what + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 }

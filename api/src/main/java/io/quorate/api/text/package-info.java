@@ -1,6 +1,6 @@
 /**
- * Parses text that people write, and formats helpful error messages. May depend on Jackson, and on no other package of
- * this project.
+ * Parses user input, and formats helpful error messages. May depend on Jackson, and on no other package of this
+ * project.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.api.text;

@@ -147,7 +147,7 @@ final class Servers implements AutoCloseable {
                 Optional.empty(),
                 rpc.methods() == NodeConfig.RpcMethods.UNSAFE);
         return RpcConfig.at(rpc.listen())
-                .withVotesAMinute(rpc.votesPerMinute())
+                .withVotesPerMinute(rpc.votesPerMinute())
                 .withAccess(access)
                 .withHttp(HttpLimits.DEFAULT.withConnections(OpenFiles.connections(rpc.connections())));
     }

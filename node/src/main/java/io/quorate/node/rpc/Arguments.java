@@ -65,9 +65,8 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
     private static RpcException unknown(RpcMethod method, String name) {
         String shown = QuotedName.shown(name);
         String known = method.parameters().isEmpty()
-                ? "it takes none"
-                : "it takes "
-                        + method.parameters().stream().map(Parameter::name).collect(Collectors.joining(", "));
+                ? "expected no parameters"
+                : "expected " + method.parameters().stream().map(Parameter::name).collect(Collectors.joining(", "));
         return RpcError.of(ErrorCode.INVALID_PARAMS, method.name() + " has no parameter \"" + shown + "\": " + known)
                 .with("parameter", shown)
                 .asException();
@@ -81,15 +80,15 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
     }
 
     /**
-     * Returns the value that {@code maker} creates from a parameter.
+     * Returns the value that {@code factory} creates from a parameter.
      *
-     * @throws RpcException if {@code maker} throws an {@link IllegalArgumentException}; it names the parameter and the reason
+     * @throws RpcException if {@code factory} throws an {@link IllegalArgumentException}; it names the parameter and the reason
      */
-    public static <T> T valid(String parameter, Supplier<T> maker) throws RpcException {
+    public static <T> T valid(String parameter, Supplier<T> factory) throws RpcException {
         try {
-            return maker.get();
+            return factory.get();
         } catch (IllegalArgumentException e) {
-            throw invalid(parameter, "is refused: " + e.getMessage());
+            throw invalid(parameter, "is invalid: " + e.getMessage());
         }
     }
 }

@@ -20,12 +20,12 @@ public final class CallBatch {
     /**
      * Returns the object that the calls of the body share.
      *
-     * @param maker creates the object for the first call that asks
+     * @param factory creates the object for the first call that asks
      * @param started gets the object when all calls of the body have been started; must not throw
      */
-    public <T> T shared(Class<T> type, Supplier<T> maker, Consumer<T> started) {
+    public <T> T shared(Class<T> type, Supplier<T> factory, Consumer<T> started) {
         return type.cast(shared.computeIfAbsent(type, missing -> {
-            T made = maker.get();
+            T made = factory.get();
             whenStarted.add(() -> started.accept(made));
             return made;
         }));

@@ -10,38 +10,38 @@ public interface Caller {
     Origin from();
 
     /** Why this caller may not run unsafe methods, and what to do about it; empty if it may. */
-    Optional<String> distrust();
+    Optional<String> denialReason();
 
     /** Maximum length of the response to one body, in bytes, for a batch or a single call. */
-    int maxAnswerBytes();
+    int maxResponseBytes();
 
     /**
      * Reserves memory for a part of the response until the response is sent. Returns false if the node has too little left.
      *
      * <p>Thread-safe.
      */
-    boolean hold(int bytes);
+    boolean tryReserve(int bytes);
 
     /**
      * Creates the caller of one HTTP request.
      *
      * @param share the memory budget of the response
      */
-    static Caller byHttp(Origin from, Optional<String> distrust, ByteBudget.Share share) {
-        return new Http(from, distrust, share);
+    static Caller overHttp(Origin from, Optional<String> denialReason, ByteBudget.Share share) {
+        return new Http(from, denialReason, share);
     }
 
     /** A caller over plain HTTP, which cannot get notifications. */
-    record Http(Origin from, Optional<String> distrust, ByteBudget.Share share) implements Caller {
-        private static final int MAX_ANSWER_BYTES = 16 << 20;
+    record Http(Origin from, Optional<String> denialReason, ByteBudget.Share share) implements Caller {
+        private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
         @Override
-        public int maxAnswerBytes() {
-            return MAX_ANSWER_BYTES;
+        public int maxResponseBytes() {
+            return MAX_RESPONSE_BYTES;
         }
 
         @Override
-        public boolean hold(int bytes) {
+        public boolean tryReserve(int bytes) {
             return share.take(bytes);
         }
     }

@@ -26,7 +26,7 @@ public final class Discovery {
         List<RpcMethod> all = new ArrayList<>(methods);
         RpcMethod discover = new RpcMethod(
                 "rpc.discover",
-                "This document: every method with its parameters, result and errors, as OpenRPC describes them.",
+                "Returns this OpenRPC document: every method with its parameters, result and errors.",
                 List.of(),
                 Json.object().put("$ref", META_SCHEMA),
                 List.of(),

@@ -30,11 +30,11 @@ public final class JsonRpc {
     private static final Logger LOG = LoggerFactory.getLogger(JsonRpc.class);
     private static final JsonNode NO_ID = NullNode.getInstance();
 
-    /** Errors repeat the id and are sent even when no memory is left for answers, so an id must be short. */
+    /** Errors echo the id and are sent even when no memory is left for responses, so an id must be short. */
     private static final int MAX_ID_BYTES = 128;
 
-    /** The processor time after which the calls of another machine's batch are refused. */
-    static final long REMOTE_BODY_NANOS = 250_000_000;
+    /** CPU time after which the remaining calls of a remote client's batch are rejected. */
+    static final long REMOTE_BATCH_CPU_NANOS = 250_000_000;
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
@@ -45,8 +45,8 @@ public final class JsonRpc {
      * Creates a dispatcher for these methods.
      *
      * @param maxBatch maximum number of calls in one body
-     * @param cpuNanos processor time used by the calling thread, in nanoseconds
-     * @param shedding the number by which the time for a batch of another machine is divided now
+     * @param cpuNanos CPU time used by the calling thread, in nanoseconds
+     * @param shedding the current divisor of a remote batch's CPU time limit
      * @throws IllegalArgumentException if two methods have the same name
      */
     public JsonRpc(Collection<RpcMethod> methods, int maxBatch, LongSupplier cpuNanos, IntSupplier shedding) {
@@ -67,31 +67,31 @@ public final class JsonRpc {
      */
     public CompletableFuture<Optional<byte[]>> answer(byte[] body, Caller caller) {
         CallBatch callBatch = new CallBatch();
-        BooleanSupplier timeIsUp = timeLimit(caller);
+        BooleanSupplier timedOut = timeLimit(caller);
         try {
             return answer(
                     body,
                     new ResponseLimit(caller),
-                    (method, params) -> timeIsUp.getAsBoolean()
-                            ? failed(notDone("the calls before it took all the time that one request may take"))
+                    (method, params) -> timedOut.getAsBoolean()
+                            ? failed(notExecuted("the batch exceeded its CPU time limit"))
                             : run(method, params, caller, callBatch));
         } finally {
             callBatch.started();
         }
     }
 
-    /** Work is charged after each body, so one body of another machine must not keep a worker for long. */
+    /** Work is charged after each request, so a remote request must not occupy a worker for long. */
     private BooleanSupplier timeLimit(Caller caller) {
         if (caller.from().equals(Origin.LOOPBACK)) {
             return () -> false;
         }
         long begin = cpuNanos.getAsLong();
         AtomicBoolean first = new AtomicBoolean(true);
-        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BODY_NANOS / shedding.getAsInt();
+        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS / shedding.getAsInt();
     }
 
-    private static RpcError notDone(String reason) {
-        return RpcError.of(ErrorCode.OVERLOADED, "not done: " + reason + "; ask for less at a time")
+    private static RpcError notExecuted(String reason) {
+        return RpcError.of(ErrorCode.OVERLOADED, "not executed: " + reason + "; send a smaller batch")
                 .with("done", false);
     }
 
@@ -124,22 +124,22 @@ public final class JsonRpc {
         try {
             node = RpcJson.read(body);
             if (node.isArray() && node.isEmpty()) {
-                throw invalid("a batch holds at least one call").asException();
+                throw invalid("a batch must not be empty").asException();
             }
             if (node.isArray() && node.size() > maxBatch) {
-                throw invalid("a batch holds at most " + maxBatch + " calls, not " + node.size())
+                throw invalid("a batch may contain at most " + maxBatch + " calls, not " + node.size())
                         .asException();
             }
         } catch (RpcException e) {
             return CompletableFuture.completedFuture(Optional.of(RpcJson.write(failure(NO_ID, e.error()))));
         }
         if (!node.isArray()) {
-            return one(node, limit, runner);
+            return runOne(node, limit, runner);
         }
         List<CompletableFuture<Optional<byte[]>>> calls = new ArrayList<>(node.size());
         for (JsonNode each : node) {
             // Each result is serialized as soon as it is ready, to free the objects it was made of.
-            calls.add(one(each, limit, runner));
+            calls.add(runOne(each, limit, runner));
         }
         return CompletableFuture.allOf(calls.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> joined(calls));
@@ -148,32 +148,32 @@ public final class JsonRpc {
     /** Limits the total length of the responses to one body. Thread-safe. */
     private static final class ResponseLimit {
         private final int maxBytes;
-        private final Predicate<Integer> hold;
+        private final Predicate<Integer> tryReserve;
         private final AtomicLong written = new AtomicLong();
         private volatile boolean exceeded;
 
         ResponseLimit() {
             maxBytes = Integer.MAX_VALUE;
-            hold = bytes -> true;
+            tryReserve = bytes -> true;
         }
 
         ResponseLimit(Caller caller) {
-            maxBytes = caller.maxAnswerBytes();
-            hold = caller::hold;
+            maxBytes = caller.maxResponseBytes();
+            tryReserve = caller::tryReserve;
         }
 
-        /** Reserves bytes for one response. Returns an error message if there is no room. */
+        /** Reserves bytes for one response. Returns an error message if a limit is exceeded. */
         Optional<String> reserve(int bytes) {
             if (written.addAndGet(bytes) > maxBytes) {
                 exceeded = true;
                 return Optional.of(
-                        "the answers are together longer than " + maxBytes + " bytes: ask for less at a time");
+                        "the response exceeds " + maxBytes + " bytes: request less data");
             }
-            if (hold.test(bytes)) {
+            if (tryReserve.test(bytes)) {
                 return Optional.empty();
             }
             exceeded = true;
-            return Optional.of("the node holds as many answers as it may: try again later, or ask for less");
+            return Optional.of("the node's response buffers are full: retry later, or request less data");
         }
 
         /** Whether a response did not fit: then later calls of the body are not run. */
@@ -183,8 +183,8 @@ public final class JsonRpc {
     }
 
     /**
-     * Serializes an answer; empty for a notification. A result without room is replaced by an error that carries {@link
-     * RpcAnswer.Result#errorData}. Errors are never replaced, as the replacement would be about as long.
+     * Serializes a response; empty for a notification. A result that does not fit is replaced by an error that carries
+     * {@link RpcAnswer.Result#errorData}. Errors are never replaced, as the replacement would be about as long.
      */
     private static Optional<byte[]> serialized(
             ResponseLimit limit, JsonNode id, boolean notification, RpcAnswer<JsonNode> answer) {
@@ -217,16 +217,16 @@ public final class JsonRpc {
     }
 
     /** Runs one call; empty for a notification. */
-    private CompletableFuture<Optional<byte[]>> one(JsonNode request, ResponseLimit limit, Runner runner) {
+    private CompletableFuture<Optional<byte[]>> runOne(JsonNode request, ResponseLimit limit, Runner runner) {
         JsonNode id = request.path("id");
-        boolean idFits = id.isMissingNode()
+        boolean validId = id.isMissingNode()
                 || id.isNumber()
                 || id.isNull()
                 || (id.isTextual() && RpcJson.write(id).length <= MAX_ID_BYTES);
-        JsonNode echoed = idFits && !id.isMissingNode() ? id : NO_ID;
+        JsonNode echoed = validId && !id.isMissingNode() ? id : NO_ID;
         Optional<String> problem = !request.isObject()
-                ? Optional.of("a call is a JSON object")
-                : !idFits
+                ? Optional.of("a request must be a JSON object")
+                : !validId
                         ? Optional.of("\"id\" must be a number, null, or a string of at most " + MAX_ID_BYTES
                                 + " bytes of JSON")
                         : problem(request);
@@ -237,7 +237,7 @@ public final class JsonRpc {
         boolean notification = id.isMissingNode();
         if (limit.exceeded()) {
             RpcAnswer<JsonNode> refused =
-                    new RpcAnswer.Failure<>(notDone("the answers before it took all the room there is"));
+                    new RpcAnswer.Failure<>(notExecuted("earlier calls in the batch filled the response buffer"));
             return CompletableFuture.completedFuture(serialized(limit, echoed, notification, refused));
         }
         return runner.run(request.path("method").textValue(), request.path("params"))
@@ -264,10 +264,10 @@ public final class JsonRpc {
         if (method == null) {
             return failed(unknown(name));
         }
-        if (method.unsafe() && caller.distrust().isPresent()) {
+        if (method.unsafe() && caller.denialReason().isPresent()) {
             return failed(RpcError.of(
                     ErrorCode.UNSAFE_METHOD,
-                    name + " acts with this node's keys: " + caller.distrust().get()));
+                    name + " requires operator access: " + caller.denialReason().get()));
         }
         try {
             return method.handler().call(Arguments.of(method, params, caller, callBatch));
@@ -284,7 +284,7 @@ public final class JsonRpc {
         Optional<String> nearest = QuotedName.nearest(name, methods.keySet());
         RpcError error = RpcError.of(
                 ErrorCode.METHOD_NOT_FOUND,
-                "no method \"" + shown + "\""
+                "unknown method \"" + shown + "\""
                         + nearest.map(near -> "; did you mean \"" + near + "\"?")
                                 .orElse(""));
         return nearest.map(near -> error.with("nearest", near)).orElse(error);
@@ -293,13 +293,13 @@ public final class JsonRpc {
     /** Returns the error for the caller of a call that threw, and logs an unexpected exception. */
     public static RpcError internal(Throwable failure) {
         if (failure instanceof StorageException || failure.getCause() instanceof StorageException) {
-            // The damage is logged once, however often clients ask for it.
+            // The corruption is logged once, not for every request.
             return RpcError.of(
                     ErrorCode.STORAGE_FAILED,
-                    "this node cannot read the requested data from its disk: ask another node");
+                    "this node cannot read the requested data from its disk: try another node");
         }
         LOG.error("RPC call failed with an unexpected exception", failure);
-        return RpcError.of(ErrorCode.INTERNAL_ERROR, "an internal error; the node's log says more");
+        return RpcError.of(ErrorCode.INTERNAL_ERROR, "internal error: see the node's log");
     }
 
     private static RpcError invalid(String problem) {

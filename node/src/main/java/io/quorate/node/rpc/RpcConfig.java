@@ -13,7 +13,7 @@ import java.util.Set;
  * @param http limits of the HTTP server
  * @param calls limits of calls
  * @param access who may call
- * @param votesAMinute maximum number of votes of one instance in any minute
+ * @param votesPerMinute maximum number of votes of one instance in any minute
  * @param subscriptions limits of subscriptions
  */
 public record RpcConfig(
@@ -21,7 +21,7 @@ public record RpcConfig(
         HttpLimits http,
         Calls calls,
         Access access,
-        int votesAMinute,
+        int votesPerMinute,
         Subscriptions subscriptions) {
     /** The defaults of operations.md and ledger.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
@@ -31,48 +31,48 @@ public record RpcConfig(
     /**
      * Checks the range.
      *
-     * @throws IllegalArgumentException if {@code votesAMinute} is not from 1 to 1,000,000
+     * @throws IllegalArgumentException if {@code votesPerMinute} is not from 1 to 1,000,000
      */
     public RpcConfig {
-        if (votesAMinute < 1 || votesAMinute > 1_000_000) {
-            throw new IllegalArgumentException("votes a minute are from 1 to 1000000, not " + votesAMinute);
+        if (votesPerMinute < 1 || votesPerMinute > 1_000_000) {
+            throw new IllegalArgumentException("votes per minute must be between 1 and 1000000, not " + votesPerMinute);
         }
     }
 
     /** A copy with other HTTP limits. */
     public RpcConfig withHttp(HttpLimits other) {
-        return new RpcConfig(bind, other, calls, access, votesAMinute, subscriptions);
+        return new RpcConfig(bind, other, calls, access, votesPerMinute, subscriptions);
     }
 
     /** A copy with other limits of calls. */
     public RpcConfig withCalls(Calls other) {
-        return new RpcConfig(bind, http, other, access, votesAMinute, subscriptions);
+        return new RpcConfig(bind, http, other, access, votesPerMinute, subscriptions);
     }
 
     /** A copy with other access rules. */
     public RpcConfig withAccess(Access other) {
-        return new RpcConfig(bind, http, calls, other, votesAMinute, subscriptions);
+        return new RpcConfig(bind, http, calls, other, votesPerMinute, subscriptions);
     }
 
     /** A copy with another maximum of votes per minute. */
-    public RpcConfig withVotesAMinute(int other) {
+    public RpcConfig withVotesPerMinute(int other) {
         return new RpcConfig(bind, http, calls, access, other, subscriptions);
     }
 
     /** A copy with other limits of subscriptions. */
     public RpcConfig withSubscriptions(Subscriptions other) {
-        return new RpcConfig(bind, http, calls, access, votesAMinute, other);
+        return new RpcConfig(bind, http, calls, access, votesPerMinute, other);
     }
 
     /**
      * Limits of subscriptions.
      *
      * @param perConnection maximum number per connection
-     * @param inAll maximum number of the node
-     * @param roomBytes no notifications are added to a connection's queue while it has this many bytes
+     * @param total maximum number of the node
+     * @param highWaterBytes no notifications are added to a connection's queue while it has this many bytes
      * @param timeout a connection is closed when its queue has been that long for this time
      */
-    public record Subscriptions(int perConnection, int inAll, int roomBytes, Duration timeout) {
+    public record Subscriptions(int perConnection, int total, int highWaterBytes, Duration timeout) {
         /** 32 per connection and 2,000 in all; 1 MiB, 10 s. */
         public static final Subscriptions DEFAULT = new Subscriptions(32, 2_000, 1 << 20, Duration.ofSeconds(10));
 
@@ -82,7 +82,7 @@ public record RpcConfig(
          * @throws IllegalArgumentException if one is not positive
          */
         public Subscriptions {
-            if (perConnection < 1 || inAll < 1 || roomBytes < 1 || timeout.isZero() || timeout.isNegative()) {
+            if (perConnection < 1 || total < 1 || highWaterBytes < 1 || timeout.isZero() || timeout.isNegative()) {
                 throw new IllegalArgumentException("subscription limits must be at least 1");
             }
         }

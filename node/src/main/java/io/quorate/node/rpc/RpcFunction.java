@@ -8,12 +8,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a function an RPC method, with the function's parameters. The function, each parameter, and each component of the record that
- * it returns have a {@link Doc}.
+ * Makes a function an RPC method, with the function's parameters. The function, each parameter, and each component of
+ * the record that it returns have a {@link Doc}.
  *
- * <p>The function runs on a worker thread. It may read the disk and sign, but must not wait. If the result comes later, it returns a
- * future {@link RpcAnswer}, which must complete in bounded time and fail only by faults of the node. If the caller made a mistake or
- * the node refuses the call, it throws an {@link RpcException}. A last parameter of the type {@link Arguments} gets the whole call.
+ * <p>The function runs on a worker thread. It may read the disk and sign, but must not wait. If the result comes later,
+ * it returns a future {@link RpcAnswer}, which must complete in bounded time and fail only on internal errors. If the
+ * request is invalid or the node refuses the call, it throws an {@link RpcException}. A last parameter of the type
+ * {@link Arguments} gets the whole call.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

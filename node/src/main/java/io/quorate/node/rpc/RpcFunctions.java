@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Makes RPC methods of the functions that have the annotation {@link RpcFunction}. */
+/** Creates RPC methods from functions annotated with {@link RpcFunction}. */
 public final class RpcFunctions {
     /** Errors of transactions that the node signs. */
     private static final List<ErrorCode> SIGNED =

@@ -47,14 +47,14 @@ public final class RpcJson {
         try {
             node = UntrustedJson.read(MAPPER, document);
         } catch (JsonProcessingException e) {
-            throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is not JSON: " + firstLine(e.getOriginalMessage()))
+            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: " + firstLine(e.getOriginalMessage()))
                     .asException();
         } catch (NumberFormatException e) {
-            throw RpcError.of(ErrorCode.PARSE_ERROR, "the body has a number whose exponent is too large")
+            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: exponent too large")
                     .asException();
         } catch (IOException e) {
             // Invalid UTF-8.
-            throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is not JSON in UTF-8")
+            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: not UTF-8")
                     .asException();
         }
         if (node == null || node.isMissingNode()) {

@@ -71,10 +71,10 @@ public record RpcMethod(
     @FunctionalInterface
     interface Handler {
         /**
-         * Runs the method on a worker thread. It may read the disk and sign, but must not wait. The future must complete in
-         * bounded time, and fail only by faults of the node, never by a mistake of the caller.
+         * Runs the method on a worker thread. It may read the disk and sign, but must not wait. The future must
+         * complete in bounded time, and fail only on internal errors, never on client errors.
          *
-         * @throws RpcException if the caller made a mistake or the node refuses the call
+         * @throws RpcException if the request is invalid or the node refuses the call
          */
         CompletableFuture<RpcAnswer<JsonNode>> call(Arguments arguments) throws RpcException;
     }

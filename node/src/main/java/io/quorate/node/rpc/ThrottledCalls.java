@@ -8,16 +8,16 @@ import java.util.concurrent.Semaphore;
 
 /** Runs calls on the workers. Calls of clients that have exceeded their {@link WorkBudget} are delayed. */
 public final class ThrottledCalls {
-    /** A delayed call outlives its connection, so the limit on connections is no limit on them. */
+    /** A delayed call outlives its connection, so the connection limit does not bound their number. */
     private static final int MAX_DELAYED = 1_024;
 
-    /** A caller would not wait longer, and its call would keep a place from others. */
+    /** A caller would not wait longer, and its call would waste a slot. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
     private final Workers workers;
     private final WorkBudget budget;
-    private final Semaphore localPlaces = new Semaphore(MAX_DELAYED);
-    private final Semaphore remotePlaces = new Semaphore(MAX_DELAYED);
+    private final Semaphore localSlots = new Semaphore(MAX_DELAYED);
+    private final Semaphore remoteSlots = new Semaphore(MAX_DELAYED);
 
     /** Creates a throttle that charges calls to this budget. */
     public ThrottledCalls(Workers workers, WorkBudget budget) {
@@ -31,7 +31,7 @@ public final class ThrottledCalls {
      * @param refuse runs instead of the call if the queue is full, too many calls are delayed, or the delay would be long
      */
     public void run(Origin from, Runnable call, Runnable refuse) {
-        // A refusal is work too, and a client can have any number of them.
+        // Rejections are charged too, since a client can cause any number of them.
         run(budget.nanos() + MAX_DELAY.toNanos(), from, call, () -> budget.run(from, 1, refuse));
     }
 
@@ -51,14 +51,14 @@ public final class ThrottledCalls {
     }
 
     private void retry(long deadline, Duration wait, Origin from, Runnable call, Runnable refuse) {
-        Semaphore places = from.equals(Origin.LOOPBACK) ? localPlaces : remotePlaces;
-        if (deadline - budget.nanos() < wait.toNanos() || !places.tryAcquire()) {
+        Semaphore slots = from.equals(Origin.LOOPBACK) ? localSlots : remoteSlots;
+        if (deadline - budget.nanos() < wait.toNanos() || !slots.tryAcquire()) {
             refuse.run();
             return;
         }
         try {
             var unused = workers.after(wait, () -> {
-                places.release();
+                slots.release();
                 run(deadline, from, call, refuse);
             });
         } catch (RejectedExecutionException e) {

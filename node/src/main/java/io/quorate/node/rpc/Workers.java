@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The RPC's threads. A few run calls from a bounded queue, in which clients take turns. One completes calls that waited for finality, so that they do not
- * queue behind new ones; its queue is bounded by the number of calls that may wait. One runs timers and health checks, which are
- * short.
+ * The RPC's threads. A few run calls from a bounded fair queue. One completes calls that waited for finality, so that
+ * they do not queue behind new ones; its queue is bounded by the number of calls that may wait. One runs timers and
+ * health checks, which are short.
  */
 public final class Workers implements AutoCloseable {
     private final FairQueue<Origin> waiting;
@@ -32,8 +32,8 @@ public final class Workers implements AutoCloseable {
                 threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(queued), named("rpc-call"));
         calls.allowCoreThreadTimeOut(true);
         completions =
-                new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-ending"));
-        timers = new ScheduledThreadPoolExecutor(1, named("rpc-later"));
+                new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(), named("rpc-completion"));
+        timers = new ScheduledThreadPoolExecutor(1, named("rpc-timer"));
         timers.setRemoveOnCancelPolicy(true);
     }
 
@@ -47,9 +47,10 @@ public final class Workers implements AutoCloseable {
     }
 
     /**
-     * Queues a call of a client. If the queue is full, the client with the most in it loses its newest call.
+     * Queues a call of a client. If the queue is full, the newest call of the client with the most queued calls is
+     * dropped.
      *
-     * @param refuse runs instead of the call if it is lost, on any thread
+     * @param refuse runs instead of the call if it is dropped, on any thread
      */
     public void run(Origin from, Runnable call, Runnable refuse) {
         if (waiting.add(from, from.network(), new FairQueue.Task(1, 0, call, refuse))
@@ -61,9 +62,9 @@ public final class Workers implements AutoCloseable {
     }
 
     /** Completes a call that waited, to keep the calling thread free; on that thread only if the workers are stopped. */
-    public void finish(Runnable rest) {
-        if (!execute(completions, rest)) {
-            rest.run();
+    public void finish(Runnable completion) {
+        if (!execute(completions, completion)) {
+            completion.run();
         }
     }
 
@@ -72,8 +73,8 @@ public final class Workers implements AutoCloseable {
      *
      * @throws RejectedExecutionException if the threads are stopped
      */
-    public void soon(Runnable small) {
-        timers.execute(small);
+    public void runShort(Runnable task) {
+        timers.execute(task);
     }
 
     private static boolean execute(Executor executor, Runnable task) {

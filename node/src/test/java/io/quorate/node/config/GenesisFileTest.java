@@ -109,7 +109,7 @@ class GenesisFileTest {
 
     @Test
     void aFileOfAnotherFormatIsRefused() {
-        refuses(LOCAL.replace("\"quorate-genesis-1\"", "1"), "it: its format is not \"quorate-genesis-1\"");
+        refuses(LOCAL.replace("\"quorate-genesis-1\"", "1"), "it: unsupported format, expected \"quorate-genesis-1\"");
     }
 
     @Test
@@ -191,7 +191,7 @@ class GenesisFileTest {
         refuses(
                 withQuorum("{'weights':[{'account':'" + account("x") + "','weight':'1152921504606846977'}]}"),
                 "at most 2^60");
-        refuses(withModules("[{'name':'kv','version':2}]"), "its schema is of module kv version 1");
+        refuses(withModules("[{'name':'kv','version':2}]"), "the schema belongs to module kv version 1");
         refuses(withModules("[{'name':'kv','version':1},{'name':'kv','version':1}]"), "modules[1]: is a duplicate");
         refuses(withModules("[{'name':'escrow','version':1}]"), "\"escrow\" is not built in, and has no jar");
         refuses(withModules("[{'name':'staking','version':1}]"), "the module name staking is taken");
@@ -221,7 +221,7 @@ class GenesisFileTest {
                 LOCAL.replace("\"250ms\"", "\"1 fortnight\"")
                         .replace("1048576", "12")
                         .replace("\"ed25519\"", "\"rot13\""),
-                "delta: \"1 fortnight\" is not a duration: write it like 250ms, 20s, 5m or 1h",
+                "delta: \"1 fortnight\" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h",
                 "maxBlockBytes: must be at least 141312",
                 "scheme: there is no scheme \"rot13\"; there are ed25519, ml-dsa-65, falcon-1024-round3,"
                         + " ed25519+ml-dsa-65, ed25519+falcon-1024-round3");
@@ -232,7 +232,7 @@ class GenesisFileTest {
         refuses(
                 LOCAL.replaceFirst(
                         "\"consensusKey\" : \"[0-9a-f]{64}\"", "\"consensusKey\" : \"" + "0".repeat(64) + "\""),
-                "validators[0].consensusKey: is no valid key of ed25519");
+                "validators[0].consensusKey: is not a valid ed25519 key");
         refuses(
                 LOCAL.replaceFirst("\"accountKey\" : \"[0-9a-f]{64}\"", "\"accountKey\" : \"abc\""),
                 "validators[0].accountKey: has 3 characters; a key of ed25519 has 64 hexadecimal digits");
@@ -314,7 +314,7 @@ class GenesisFileTest {
         assertThatThrownBy(() -> GenesisFormat.parse(
                         text.replace(address, "0701" + address.substring(4)).getBytes(StandardCharsets.UTF_8),
                         "changed"))
-                .hasMessageContaining("is the address of no key of ed25519+ml-dsa-65");
+                .hasMessageContaining("is not a valid ed25519+ml-dsa-65 address");
         assertThatThrownBy(() -> GenesisFormat.parse(
                         text.replace(": true", ": false").getBytes(StandardCharsets.UTF_8), "changed"))
                 .hasMessageFindingMatch("accountKey.{0,3}is a public development key");

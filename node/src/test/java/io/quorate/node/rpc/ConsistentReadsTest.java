@@ -55,7 +55,7 @@ class ConsistentReadsTest {
         String body = "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
         return rpc.answer(
                         body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                        Caller.byHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(1 << 20).share(0)))
+                        Caller.overHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(1 << 20).share(0)))
                 .thenApply(bytes -> RpcHarness.parse(new String(bytes.orElseThrow(), StandardCharsets.UTF_8)));
     }
 

@@ -102,7 +102,7 @@ class JsonRpcFuzzTest {
                 byte[] body = mutate(SEEDS.get(random.nextInt(SEEDS.size())).getBytes(StandardCharsets.UTF_8), random);
                 Optional<byte[]> answer = rpc.answer(
                                 body,
-                                Caller.byHttp(
+                                Caller.overHttp(
                                         Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
                         .join();
                 if (answer.isPresent()) {

@@ -62,7 +62,7 @@ class JsonRpcStandardTest {
                         throw new StackOverflowError("on purpose");
                     })),
             100,
-            () -> called.size() * JsonRpc.REMOTE_BODY_NANOS / 10,
+            () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10,
             () -> shedding);
 
     private static RpcMethod method(String name, List<Parameter> parameters, Function<JsonNode, JsonNode> result) {
@@ -80,7 +80,7 @@ class JsonRpcStandardTest {
     private static List<Parameter> numbers(boolean required, String... names) {
         return Stream.of(names)
                 .map(name -> new Parameter(
-                        name, new JsonSchema.Whole(Long.MIN_VALUE, Long.MAX_VALUE), required, Optional.empty(), ""))
+                        name, new JsonSchema.IntegerRange(Long.MIN_VALUE, Long.MAX_VALUE), required, Optional.empty(), ""))
                 .toList();
     }
 
@@ -94,7 +94,7 @@ class JsonRpcStandardTest {
     private Optional<JsonNode> answer(String body) {
         return rpc.answer(
                         body.getBytes(StandardCharsets.UTF_8),
-                        Caller.byHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
+                        Caller.overHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
                 .join()
                 .map(bytes -> RpcHarness.parse(new String(bytes, StandardCharsets.UTF_8)));
     }
@@ -242,7 +242,7 @@ class JsonRpcStandardTest {
             String answer = new String(
                     rpc.answer(
                                     body.getBytes(StandardCharsets.UTF_8),
-                                    Caller.byHttp(
+                                    Caller.overHttp(
                                             Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
                             .join()
                             .orElseThrow(),
@@ -369,7 +369,7 @@ class JsonRpcStandardTest {
         JsonNode answer = RpcHarness.parse(new String(
                 rpc.answer(
                                 body,
-                                Caller.byHttp(
+                                Caller.overHttp(
                                         Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
                         .join()
                         .orElseThrow(),
@@ -395,7 +395,7 @@ class JsonRpcStandardTest {
     void aBatchOfAnotherMachineEndsWhenItsTimeIsUp() {
         String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
                 .toString();
-        Caller remote = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0));
+        Caller remote = Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0));
 
         byte[] answers = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote)
                 .join()

@@ -329,7 +329,7 @@ class RpcMethodsTest {
         String body = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"" + method + "\"}";
         byte[] answer = calls.answer(
                         body.getBytes(StandardCharsets.UTF_8),
-                        Caller.byHttp(
+                        Caller.overHttp(
                                 Origin.LOOPBACK,
                                 trusted ? Optional.empty() : Optional.of("not you"),
                                 new ByteBudget(Long.MAX_VALUE).share(0)))

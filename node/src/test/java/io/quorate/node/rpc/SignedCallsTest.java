@@ -146,7 +146,7 @@ class SignedCallsTest {
     @Test
     void theRateLimitOfVotesIsConfigurable() {
         RpcConfig usual = RpcHarness.defaults();
-        assertThat(usual.votesAMinute()).isEqualTo(50);
+        assertThat(usual.votesPerMinute()).isEqualTo(50);
         RpcConfig three =
                 new RpcConfig(usual.bind(), usual.http(), usual.calls(), usual.access(), 3, usual.subscriptions());
         try (RpcHarness rpc = new RpcHarness(directory, three).withLedger()) {

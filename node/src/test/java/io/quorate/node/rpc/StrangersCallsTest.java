@@ -42,7 +42,7 @@ class StrangersCallsTest {
             JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
-            Caller caller = Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0));
+            Caller caller = Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0));
 
             for (String call :
                     List.of(submit(done, 30_000), call("tx.wait", done.id().toString(), 30_000))) {
@@ -64,7 +64,7 @@ class StrangersCallsTest {
 
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     submit(pending, 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
 
             int waiting = rpc.node.waiting();
             rpc.node.seal(List.of(pending), List.of(new TransactionResult.Ok(pending.id(), List.of())));
@@ -121,7 +121,7 @@ class StrangersCallsTest {
             workers.run(Origin.LOOPBACK, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.byHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
 
             rpc.node.seal(
                     List.of(awaited), List.of(new TransactionResult.Ok(awaited.id(), List.of(new byte[100_000]))));

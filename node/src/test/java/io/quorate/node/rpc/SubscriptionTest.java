@@ -125,7 +125,7 @@ class SubscriptionTest {
             assertThat(error.get("code").intValue()).isEqualTo(-32602);
             assertThat(error.at("/data/parameter").textValue()).isEqualTo("fromHeight");
             assertThat(error.get("message").textValue())
-                    .contains("is below 6, and older blocks were removed from this node");
+                    .contains("must be at least 6: older blocks were pruned on this node");
             assertThat(socket.call("subscribe", "{'topic':'blocks','fromHeight':6}")
                             .at("/result/fromHeight")
                             .intValue())
@@ -158,7 +158,7 @@ class SubscriptionTest {
 
             assertThat(slow.awaitClose()).isEqualTo(1008);
             assertThat(slow.closeReason())
-                    .isEqualTo("old blocks were removed here: subscribe again from height " + blocks);
+                    .isEqualTo("blocks were pruned: resubscribe from height " + blocks);
         }
     }
 

@@ -58,14 +58,14 @@ final class DecisionMethods {
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
             String decision,
 
-            @Doc("open electorate: this many instances may vote, the first ones that do; or give instances")
+            @Doc("size of an open electorate, made up of the first instances to vote; alternative to instances")
             @Values(min = 1, max = Electorate.MAX_SIZE, fallback = "" + DecisionRules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances,
 
             @Doc("listed electorate: ids of the instances that may vote") @Values(min = 1, max = Electorate.MAX_SIZE)
             Optional<List<InstanceId>> instances,
 
-            @Doc("what a result needs")
+            @Doc("the quorum rule")
             @Values(
                     oneOf = {"majority", "supermajority", "groups"},
                     fallback = "majority")
@@ -83,16 +83,16 @@ final class DecisionMethods {
                     fallback = "open")
             String ballot,
 
-            @Doc("of an open ballot: the block time at which voting ends") @Values(min = 0)
+            @Doc("for an open ballot: the block time at which voting ends") @Values(min = 0)
             Optional<BlockTime> deadlineMillis,
 
-            @Doc("of a secret ballot: the block time at which commits end and reveals begin") @Values(min = 0)
+            @Doc("for a secret ballot: the block time at which commits end and reveals begin") @Values(min = 0)
             Optional<BlockTime> commitDeadlineMillis,
 
-            @Doc("of a secret ballot: the block time at which reveals end") @Values(min = 0)
+            @Doc("for a secret ballot: the block time at which reveals end") @Values(min = 0)
             Optional<BlockTime> revealDeadlineMillis,
 
-            @Doc("groups of instances, such as one for each organisation; with the quorum groups") @Values(min = 1)
+            @Doc("groups of instances, such as one for each organisation; requires quorum \"groups\"") @Values(min = 1)
             Optional<List<Group>> groups,
 
             @Doc("how many groups a value needs; default: all") @Values(min = 1)
@@ -106,17 +106,17 @@ final class DecisionMethods {
     private record Group(@Values(min = 1) List<InstanceId> instances) {}
 
     @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true)
-    @Doc("Opens a decision with explicit rules, signed by this node's account; answers with the decision.")
+    @Doc("Opens a decision with explicit rules, signed by this node's account; returns the decision.")
     CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
         if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
-            throw Arguments.invalid("totalInstances", "contradicts instances: give one of them");
+            throw Arguments.invalid("totalInstances", "cannot be combined with instances");
         }
         boolean grouped = opening.groups().isPresent();
         boolean listed =
                 opening.instances().isPresent() || opening.totalInstances().isPresent();
-        refuse("groups", grouped && listed, "contradicts instances and totalInstances: give one of them");
-        refuse("minGroups", !grouped && opening.minGroups().isPresent(), "belongs to groups");
-        refuse("perGroup", !grouped && opening.perGroup().isPresent(), "belongs to groups");
+        refuse("groups", grouped && listed, "cannot be combined with instances or totalInstances");
+        refuse("minGroups", !grouped && opening.minGroups().isPresent(), "requires groups");
+        refuse("perGroup", !grouped && opening.perGroup().isPresent(), "requires groups");
         BallotRule ballot = ballot(opening);
         Electorate electorate = Arguments.valid(grouped ? "groups" : "instances", () -> electorate(opening));
         Weighting weighting = Weighting.valueOf(opening.weighting().toUpperCase(Locale.ROOT));
@@ -152,13 +152,13 @@ final class DecisionMethods {
         Optional<BlockTime> commits = opening.commitDeadlineMillis();
         Optional<BlockTime> reveals = opening.revealDeadlineMillis();
         if (opening.ballot().equals("open")) {
-            refuse("commitDeadlineMillis", commits.isPresent(), "belongs to a secret ballot");
-            refuse("revealDeadlineMillis", reveals.isPresent(), "belongs to a secret ballot");
+            refuse("commitDeadlineMillis", commits.isPresent(), "is only valid for a secret ballot");
+            refuse("revealDeadlineMillis", reveals.isPresent(), "is only valid for a secret ballot");
             return new BallotRule.Open(opening.deadlineMillis());
         }
-        refuse("deadlineMillis", opening.deadlineMillis().isPresent(), "belongs to an open ballot");
-        refuse("commitDeadlineMillis", commits.isEmpty(), "is required of a secret ballot");
-        refuse("revealDeadlineMillis", reveals.isEmpty(), "is required of a secret ballot");
+        refuse("deadlineMillis", opening.deadlineMillis().isPresent(), "is only valid for an open ballot");
+        refuse("commitDeadlineMillis", commits.isEmpty(), "is required for a secret ballot");
+        refuse("revealDeadlineMillis", reveals.isEmpty(), "is required for a secret ballot");
         return Arguments.valid(
                 "revealDeadlineMillis", () -> new BallotRule.Secret(commits.orElseThrow(), reveals.orElseThrow()));
     }
@@ -173,13 +173,11 @@ final class DecisionMethods {
             value = "system.quorum.commit",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true)
-    @Doc("Takes an instance's commitment in a secret ballot, signed with the key that this node created for it;"
-            + " answers with the decision. Make the commitment yourself, and keep the value and the nonce until"
-            + " the commit deadline has passed.")
+    @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for" + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until" + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
-            @Doc("BLAKE3 over the vote and a nonce, as ledger.md says") Hash commitment,
+            @Doc("BLAKE3 hash of the vote and a nonce: see ledger.md") Hash commitment,
             Arguments call)
             throws RpcException {
         CommonFields.checkInstance(instanceId);
@@ -231,13 +229,12 @@ final class DecisionMethods {
                     .orElseThrow(() -> new IllegalStateException("no decision for a final operation on it"));
             return new Changed(DecisionJson.of(decision, 0, DecisionJson.PAGE), done.height(), done.id(), asOf);
         };
-        // Whatever becomes of the read, the caller must learn that the write took effect.
+        // Even if the read fails, the caller must learn that the write took effect.
         return reads.read(ReadOptions.from(done.height()), caller, query)
                 .thenApply(read -> read instanceof RpcAnswer.Failure<Changed> failure
                         ? new RpcAnswer.Failure<>(new RpcError(
                                 failure.error().code(),
-                                "the transaction succeeded in block " + done.height()
-                                        + ", but the decision could not be read afterwards: ask system.get_state",
+                                "the transaction succeeded in block " + done.height() + ", but the decision could not be read afterwards: call system.get_state",
                                 written.errorData()))
                         : new RpcAnswer.Result<>(((RpcAnswer.Result<Changed>) read).value(), written.errorData()));
     }

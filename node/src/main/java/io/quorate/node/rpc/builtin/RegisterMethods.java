@@ -38,7 +38,7 @@ final class RegisterMethods {
     }
 
     @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true)
-    @Doc("Registers an instance under a key that this node creates for it. Repeating the call changes nothing.")
+    @Doc("Registers an instance under a key that this node creates for it. Idempotent.")
     CompletableFuture<RpcAnswer<Registered>> register(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId, Arguments call)
             throws RpcException {
@@ -66,7 +66,7 @@ final class RegisterMethods {
                     .asException();
         }
         Signer signer = key.orElseThrow(
-                () -> RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node holds as many instance keys as it may")
+                () -> RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node's instance key limit is reached")
                         .with("code", QuorumFailures.TOO_MANY_INSTANCES.code())
                         .asException());
         return calls.send(

@@ -5,16 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The blocks that subscribers needed last. When it is full, the one that was used least recently goes. Not thread-safe. */
+/** An LRU cache of blocks for subscribers. Not thread-safe. */
 final class BlockCache {
-    static final int BLOCKS = 8;
+    static final int MAX_BLOCKS = 8;
 
-    /** A block of 1 MiB can have results of 12 MiB and more, so the number of blocks alone is no limit. */
-    static final long BYTES = 32L << 20;
+    /** A block of 1 MiB can have results of 12 MiB and more, so the number of blocks alone does not bound memory. */
+    static final long MAX_BYTES = 32L << 20;
 
     private record Cached(FinalBlock block, long bytes) {}
 
-    private final Map<Long, Cached> blocks = new LinkedHashMap<>(2 * BLOCKS, 1, true);
+    private final Map<Long, Cached> blocks = new LinkedHashMap<>(2 * MAX_BLOCKS, 1, true);
     private long bytes;
 
     Optional<FinalBlock> get(long height) {
@@ -27,7 +27,7 @@ final class BlockCache {
         blocks.put(block.block().height().number(), added);
         bytes += added.bytes();
         Iterator<Cached> oldest = blocks.values().iterator();
-        while (blocks.size() > BLOCKS || (bytes > BYTES && blocks.size() > 1)) {
+        while (blocks.size() > MAX_BLOCKS || (bytes > MAX_BYTES && blocks.size() > 1)) {
             bytes -= oldest.next().bytes();
             oldest.remove();
         }

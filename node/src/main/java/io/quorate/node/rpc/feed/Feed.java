@@ -30,7 +30,7 @@ public final class Feed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     private static final int BLOCKS_PER_TURN = 64;
 
-    /** A block with large results takes long to read, and the debt for a turn counts only after it. */
+    /** Time limit of a turn: a block with large results is slow to read, and a turn is charged only when it ends. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final int POLICY_VIOLATION = 1008;
@@ -43,7 +43,7 @@ public final class Feed implements AutoCloseable {
     private static final int CHARGE_FACTOR = 4;
 
     /** Even the newest blocks cost time for each subscription. A client that has to wait this long gets none. */
-    private static final long DEEP_DEBT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long SUSPEND_THRESHOLD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final NodeService node;
     private final RpcConfig.Subscriptions limits;
@@ -68,7 +68,7 @@ public final class Feed implements AutoCloseable {
         this.limits = limits;
         this.nanos = nanos;
         this.budget = budget;
-        this.slots = new SlotPool(limits.inAll(), nanos);
+        this.slots = new SlotPool(limits.total(), nanos);
         this.thread = new ScheduledThreadPoolExecutor(1, task -> {
             Thread worker = new Thread(task, "rpc-feed");
             worker.setDaemon(true);
@@ -113,11 +113,11 @@ public final class Feed implements AutoCloseable {
      * Adds a connection that may subscribe.
      *
      * @param from address range of the client, which is charged for the work
-     * @param distrust why the client may not run unsafe methods; empty if it may
-     * @param maxAnswerBytes maximum length of a response
+     * @param denialReason why the client may not run unsafe methods; empty if it may
+     * @param maxResponseBytes maximum length of a response
      */
-    public Subscriber connect(SocketPeer peer, Origin from, Optional<String> distrust, int maxAnswerBytes) {
-        return new Subscriber(peer, from, distrust, maxAnswerBytes, this);
+    public Subscriber connect(SocketPeer peer, Origin from, Optional<String> denialReason, int maxResponseBytes) {
+        return new Subscriber(peer, from, denialReason, maxResponseBytes, this);
     }
 
     /** Schedules a turn, since there may be something to send. Returns at once. */
@@ -141,7 +141,7 @@ public final class Feed implements AutoCloseable {
     Optional<SlotPool.Slot> reserve(Subscriber subscriber) {
         Optional<SlotPool.Slot> slot = slots.take(
                 subscriber.from(),
-                () -> subscriber.peer().close(TRY_AGAIN_LATER, "others want to subscribe, and you have most"));
+                () -> subscriber.peer().close(TRY_AGAIN_LATER, "subscription limit reached: evicted as the client with the most subscriptions"));
         slot.ifPresent(reserved -> {
             reserved.use(true);
             subscribers.add(subscriber);
@@ -180,7 +180,7 @@ public final class Feed implements AutoCloseable {
                                 "this node cannot read the next block from its disk: subscribe at another node");
             } catch (RuntimeException e) {
                 LOG.error("cannot notify a subscriber", e);
-                subscriber.peer().close(INTERNAL_ERROR, "a fault of the node");
+                subscriber.peer().close(INTERNAL_ERROR, "internal error");
             }
         }
         if (more.get()) {
@@ -193,7 +193,7 @@ public final class Feed implements AutoCloseable {
         long durable = node.durable().number();
         // A client over its budget gets only the newest blocks. The regular turns resume the rest later.
         long wait = budget.waitNanos(subscriber.from());
-        long from = wait == 0 ? 0 : durable + 1 - (wait < DEEP_DEBT_NANOS ? BlockCache.BLOCKS : 0);
+        long from = wait == 0 ? 0 : durable + 1 - (wait < SUSPEND_THRESHOLD_NANOS ? BlockCache.MAX_BLOCKS : 0);
         int blocks = 0;
         long begin = nanos.getAsLong();
         for (Subscription subscription : subscriber.rotated()) {
@@ -222,8 +222,7 @@ public final class Feed implements AutoCloseable {
                     .peer()
                     .close(
                             POLICY_VIOLATION,
-                            "old blocks were removed here: subscribe again from height "
-                                    + node.blocks().oldest());
+                            "blocks were pruned: resubscribe from height " + node.blocks().oldest());
             return false;
         }
         for (byte[] notification : subscription.remaining(block.get())) {
@@ -242,11 +241,11 @@ public final class Feed implements AutoCloseable {
 
     /** Whether the connection's queue is full. Closes the connection if that has lasted for the whole timeout. */
     private boolean isFull(Subscriber subscriber) {
-        boolean full = subscriber.peer().queued() >= limits.roomBytes();
+        boolean full = subscriber.peer().queued() >= limits.highWaterBytes();
         long stalled = subscriber.fullFor(full, nanos.getAsLong());
         if (stalled > limits.timeout().toNanos()) {
             // operations.md, HTTP: slow subscribers are disconnected
-            subscriber.peer().close(POLICY_VIOLATION, "too slow: subscribe again from the last height you saw");
+            subscriber.peer().close(POLICY_VIOLATION, "subscriber too slow: resubscribe from the last height received");
         }
         return full;
     }
@@ -271,7 +270,7 @@ public final class Feed implements AutoCloseable {
     /** Closes all subscribers' connections and stops the thread. */
     @Override
     public void close() {
-        List.copyOf(subscribers).forEach(each -> each.peer().close(GOING_AWAY, "the node stops"));
+        List.copyOf(subscribers).forEach(each -> each.peer().close(GOING_AWAY, "the node is stopping"));
         thread.shutdownNow();
     }
 

@@ -10,7 +10,10 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 
-/** A final and durable block with its receipts, events and, if it has one of its own, its finalization certificate. */
+/**
+ * A final and durable block with its transaction results, events and, if it has one of its own, its finalization
+ * certificate.
+ */
 record FinalBlock(
         Block block, List<TransactionResult> receipts, List<Event> events, Optional<Certificate> finalization) {
     /** Reads a block; empty if the store does not have it, for example because it was pruned. */

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 public final class Subscriber {
     private final SocketPeer peer;
     private final Origin from;
-    private final Optional<String> distrust;
-    private final int maxAnswerBytes;
+    private final Optional<String> denialReason;
+    private final int maxResponseBytes;
     private final Feed feed;
     /** Subscriptions whose {@code subscribe} response is not sent yet. Notifications must come after it. */
     private final Map<Subscription, Message> waiting = new LinkedHashMap<>();
@@ -29,11 +29,11 @@ public final class Subscriber {
     /** When the queue became full, by the feed's clock. Used by the feed's thread only. */
     private Optional<Long> fullSinceNanos = Optional.empty();
 
-    Subscriber(SocketPeer peer, Origin from, Optional<String> distrust, int maxAnswerBytes, Feed feed) {
+    Subscriber(SocketPeer peer, Origin from, Optional<String> denialReason, int maxResponseBytes, Feed feed) {
         this.peer = peer;
         this.from = from;
-        this.distrust = distrust;
-        this.maxAnswerBytes = maxAnswerBytes;
+        this.denialReason = denialReason;
+        this.maxResponseBytes = maxResponseBytes;
         this.feed = feed;
     }
 
@@ -60,17 +60,17 @@ public final class Subscriber {
         }
 
         @Override
-        public Optional<String> distrust() {
-            return distrust;
+        public Optional<String> denialReason() {
+            return denialReason;
         }
 
         @Override
-        public int maxAnswerBytes() {
-            return maxAnswerBytes;
+        public int maxResponseBytes() {
+            return maxResponseBytes;
         }
 
         @Override
-        public boolean hold(int bytes) {
+        public boolean tryReserve(int bytes) {
             return share.take(bytes);
         }
 
@@ -146,7 +146,7 @@ public final class Subscriber {
         return closed;
     }
 
-    /** The active subscriptions, each time starting with another one: so all are served even if turns are too short for all. */
+    /** The active subscriptions in round-robin order, so that none starves when turns are short. */
     synchronized List<Subscription> rotated() {
         Collections.rotate(active, -1);
         return List.copyOf(active);

@@ -34,27 +34,25 @@ public final class SubscriptionMethods {
             @Doc("the highest final block now") long height) {}
 
     private record Unsubscribed(
-            @Doc("false if there was none of this id") boolean unsubscribed) {}
+            @Doc("false if there was no such subscription") boolean unsubscribed) {}
 
     @RpcFunction(
             value = "subscribe",
             errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS})
-    @Doc("Over a WebSocket: sends what becomes final as notifications \"" + Subscription.METHOD
-            + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe from"
-            + " the last height you saw.")
+    @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe" + " from the last height received.")
     CompletableFuture<RpcAnswer<Subscribed>> subscribe(
-            @Doc("what to send")
+            @Doc("the kind of notifications")
                     @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions", "events", "calls"})
                     String topic,
             @Doc("the first block to send; blocks that are final already are sent at once")
                     @Values(min = 0, max = Long.MAX_VALUE - 1, fallback = "the next block")
                     Optional<Long> fromHeight,
-            @Doc("for transactions, where it is required: the key of their sender")
+            @Doc("the sender's key; required for the topic transactions")
                     @Values(min = Hash.SIZE, max = PublicKey.ADDRESS_BYTES)
                     Optional<Bytes> sender,
-            @Doc("for decisions: the topic of the only one to send") @Values(min = 1, max = 128)
+            @Doc("for the topic decisions: send only this decision") @Values(min = 1, max = 128)
                     Optional<String> decision,
-            @Doc("for events and calls, where it is required: the module's name") Optional<String> module,
+            @Doc("the module's name; required for the topics events and calls") Optional<String> module,
             Arguments call)
             throws RpcException {
         Subscriber.Message message = message(call);
@@ -64,15 +62,14 @@ public final class SubscriptionMethods {
         long from = fromHeight.orElse(height + 1);
         if (from < feed.oldest().number()) {
             throw Arguments.invalid(
-                    "fromHeight", "is below " + feed.oldest() + ", and older blocks were removed from this node");
+                    "fromHeight", "must be at least " + feed.oldest() + ": older blocks were pruned on this node");
         }
         SlotPool.Slot slot = feed.reserve(subscriber)
-                .orElseThrow(() -> tooMany("the node has as many subscriptions as it may: "
-                        + feed.limits().inAll()));
+                .orElseThrow(() -> tooMany("the node's subscription limit of " + feed.limits().total() + " is reached"));
         Optional<Subscription> added = message.add(selected, from, slot);
         if (added.isEmpty()) {
             feed.release(subscriber, slot);
-            throw tooMany("a connection has at most " + feed.limits().perConnection() + " subscriptions");
+            throw tooMany("the limit of " + feed.limits().perConnection() + " subscriptions per connection is reached");
         }
         String id = added.get().id();
         // A client that does not get the id could not end the subscription, so it is ended here.
@@ -94,13 +91,13 @@ public final class SubscriptionMethods {
             throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
-                    "sender", sender.isPresent() ? "belongs to transactions only" : "is required: whose transactions");
+                    "sender", sender.isPresent() ? "is only valid for the topic transactions" : "is required for the topic transactions");
         }
         if (decision.isPresent() && !label.equals("decisions")) {
-            throw Arguments.invalid("decision", "belongs to decisions only");
+            throw Arguments.invalid("decision", "is only valid for the topic decisions");
         }
         if (module.isPresent() != (label.equals("events") || label.equals("calls"))) {
-            throw Arguments.invalid("module", module.isPresent() ? "belongs to events and calls only" : "is required");
+            throw Arguments.invalid("module", module.isPresent() ? "is only valid for the topics events and calls" : "is required");
         }
         if (module.isPresent()) {
             ModuleSchema<?, ?, ?, ?> schema =
@@ -119,7 +116,7 @@ public final class SubscriptionMethods {
     }
 
     @RpcFunction(value = "unsubscribe", errors = ErrorCode.NO_SOCKET)
-    @Doc("Over a WebSocket: ends a subscription of this connection.")
+    @Doc("WebSocket only. Cancels a subscription of this connection.")
     Unsubscribed unsubscribe(@Doc("its id") @Values(min = 1, max = 20) String subscription, Arguments call)
             throws RpcException {
         return new Unsubscribed(end(message(call).subscriber(), subscription));
@@ -129,7 +126,7 @@ public final class SubscriptionMethods {
         if (arguments.caller() instanceof Subscriber.Message message) {
             return message;
         }
-        throw RpcError.of(ErrorCode.NO_SOCKET, "subscriptions need a WebSocket: connect to ws:// at the same address")
+        throw RpcError.of(ErrorCode.NO_SOCKET, "subscriptions require a WebSocket: connect to ws:// at the same address")
                 .asException();
     }
 }

@@ -38,7 +38,7 @@ final class ChainMethods {
     }
 
     @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND)
-    @Doc("The header of the highest finalized block, and the height from which on all blocks are stored.")
+    @Doc("The header of the highest finalized block, and the lowest height from which all blocks are stored.")
     Head head() throws RpcException {
         return new Head(
                 Header.of(orNotFound(node.durable(), node.blocks()::header)),
@@ -78,7 +78,7 @@ final class ChainMethods {
 
     private Block requested(Optional<Height> height, Optional<BlockId> id) throws RpcException {
         if (height.isPresent() == id.isPresent()) {
-            throw Arguments.invalid(id.isPresent() ? "id" : "height", "or the other, \"height\" or \"id\": give one");
+            throw Arguments.invalid(id.isPresent() ? "id" : "height", "is invalid: specify exactly one of \"height\" and \"id\"");
         }
         if (id.isEmpty()) {
             return orNotFound(height.orElseThrow(), node.blocks()::block);
@@ -99,8 +99,8 @@ final class ChainMethods {
     private String notFoundMessage(Height height) {
         Height oldest = node.blocks().oldest();
         return oldest.isAfter(height)
-                ? "block " + height + " was removed here: ask a node that keeps it; from " + oldest + " on all are here"
-                : "no block is final at height " + height + "; the head is at " + node.durable();
+                ? "block " + height + " was pruned: try an archive node; this node has all blocks from height " + oldest
+                : "no finalized block at height " + height + "; the head is at " + node.durable();
     }
 
     @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND)

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Rejects votes at once while the node cannot process them (ledger.md, JSON-RPC). Five calls in a row that fail for the node's
- * own reasons open the breaker for 30 s. Then one call is let through as a probe, which closes the breaker or opens it again.
+ * Rejects votes at once while the node cannot process them (ledger.md, JSON-RPC). Five consecutive server-side failures
+ * open the breaker for 30 s. Then one call is let through as a probe, which closes the breaker or opens it again.
  * Thread-safe.
  */
 final class CircuitBreaker {
-    static final int FAILURES = 5;
-    static final Duration OPEN = Duration.ofSeconds(30);
+    static final int FAILURE_THRESHOLD = 5;
+    static final Duration OPEN_DURATION = Duration.ofSeconds(30);
 
     private final LongSupplier nanos;
-    private int failuresInARow;
+    private int consecutiveFailures;
     private boolean open;
     private boolean probing;
     private long openedAt;
@@ -34,7 +34,7 @@ final class CircuitBreaker {
             this.probe = probe;
         }
 
-        /** The call succeeded, or failed by its sender's fault. */
+        /** The call succeeded, or failed with a client error. */
         void succeeded() {
             synchronized (CircuitBreaker.this) {
                 if (open && !(probe && openingsAtStart == openings)) {
@@ -42,15 +42,15 @@ final class CircuitBreaker {
                 }
                 open = false;
                 probing = false;
-                failuresInARow = 0;
+                consecutiveFailures = 0;
             }
         }
 
-        /** The call failed for the node's own reasons. */
+        /** The call failed on the server side. */
         void failed() {
             synchronized (CircuitBreaker.this) {
-                failuresInARow++;
-                if (probe || (!open && failuresInARow >= FAILURES)) {
+                consecutiveFailures++;
+                if (probe || (!open && consecutiveFailures >= FAILURE_THRESHOLD)) {
                     open = true;
                     openings++;
                     probing = false;
@@ -74,7 +74,7 @@ final class CircuitBreaker {
         if (!open) {
             return Optional.of(new Attempt(false));
         }
-        if (probing || nanos.getAsLong() - openedAt < OPEN.toNanos()) {
+        if (probing || nanos.getAsLong() - openedAt < OPEN_DURATION.toNanos()) {
             return Optional.empty();
         }
         probing = true;

@@ -33,7 +33,7 @@ final class EvidenceMethods {
     }
 
     @RpcFunction("consensus.evidence")
-    @Doc("Proven faults of validators: pending evidence that is not on chain yet, and the penalties on chain.")
+    @Doc("Evidence of validator misbehaviour that is not on chain yet, and the penalties on chain.")
     Faults evidence(
             @Doc("the first penalty to list, newest first") @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
                     int offset,
@@ -109,7 +109,7 @@ final class EvidenceMethods {
                     + certificates.second().subject();
         }
         return evidence instanceof Evidence.InvalidTransaction invalid
-                ? invalid.transaction() + " in block " + invalid.header().id() + " is badly signed"
-                : "the header of block " + evidence.votes().get(0).subject().block() + " is over the limits";
+                ? invalid.transaction() + " in block " + invalid.header().id() + " has an invalid signature"
+                : "the header of block " + evidence.votes().get(0).subject().block() + " exceeds the limits";
     }
 }

@@ -26,7 +26,9 @@ record Members(ValidatorNames names) {
         return new NamedValidator(index, name(set.get(index).key()));
     }
 
-    /** Those of some validators that have or had one of these keys. A validator keeps its name when it rotates. */
+    /**
+     * The validators in {@code among} that have or had one of these keys. A validator keeps its name when it rotates.
+     */
     List<NamedValidator> ownersOf(Stream<PublicKey> keys, List<NamedValidator> among) {
         Set<String> owners = keys.flatMap(key -> name(key).stream()).collect(Collectors.toUnmodifiableSet());
         return among.stream()

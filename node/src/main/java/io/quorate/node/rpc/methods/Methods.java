@@ -38,7 +38,7 @@ public final class Methods {
                 new StateReads(node, submitter, workers, resumed, new SlotPool(waiting, clocks.nanos()), timeout);
         Semaphore scanPermit = new Semaphore(1);
         TransactionLookup lookup = new TransactionLookup(node, scanPermit);
-        VoteRates rates = new VoteRates(config.votesAMinute(), clocks.nanos());
+        VoteRates rates = new VoteRates(config.votesPerMinute(), clocks.nanos());
         SignedCalls calls =
                 new SignedCalls(node, submitter, lookup, timeout, new CircuitBreaker(clocks.nanos()), rates);
         Members names = new Members(node.names());

@@ -45,18 +45,18 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
     }
 
     @RpcFunction(value = "module.call", signed = true)
-    @Doc("Calls a module, signed by this node's account, and answers when the call is final.")
+    @Doc("Calls a module, signed by this node's account, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
             @Doc("the module's name") String module, @Doc("its call message") JsonNode call) throws RpcException {
         if (module.equals(StakingOperation.MODULE) || module.equals(SubmitEvidence.MODULE)) {
             // A caller that may write must not be able to take the validator out of the set.
-            throw Arguments.invalid("module", "is not called with the node's account: see quorate validator");
+            throw Arguments.invalid("module", "cannot be called with the node's account: use quorate validator");
         }
         ModuleSchemas schemas = node.chain().schemas();
         ModuleSchema<?, ?, ?, ?> schema = Arguments.valid("module", () -> ModuleNames.require(schemas, module));
         Operation operation = Arguments.valid("call", () -> Operation.of(module, ProtoJson.parse(schema.call(), call)));
         if (operation.call().getSerializedSize() > Transaction.MAX_BYTES) {
-            throw Arguments.invalid("call", "exceeds the " + Transaction.MAX_BYTES + " bytes of a transaction");
+            throw Arguments.invalid("call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
         return calls.sendUnchecked(
                 account,

@@ -33,14 +33,14 @@ final class PeerMethods {
     }
 
     @RpcFunction(value = "net.addPeer", unsafe = true)
-    @Doc("Adds a peer that this node dials whenever it is not connected, until the node stops.")
+    @Doc("Adds a persistent peer, which this node reconnects to until it stops.")
     CompletableFuture<RpcAnswer<Added>> addPeer(
             @Doc("the peer's address, like /ip4/127.0.0.1/tcp/30333/p2p/PEER_ID") @Values(min = 1, max = 512)
                     String address)
             throws RpcException {
         Multiaddr parsed = Arguments.valid("address", () -> Multiaddr.parse(address));
         PeerId peer = parsed.peer()
-                .orElseThrow(() -> Arguments.invalid("address", "lacks its peer id: add /p2p/PEER_ID at the end"));
+                .orElseThrow(() -> Arguments.invalid("address", "has no peer id: append /p2p/PEER_ID"));
         return node.addPeer(parsed)
                 .thenApplyAsync(added -> new RpcAnswer.Result<>(new Added(added, peer)), workers::finish);
     }

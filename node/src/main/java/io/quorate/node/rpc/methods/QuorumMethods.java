@@ -66,8 +66,7 @@ final class QuorumMethods {
     }
 
     @RpcFunction("consensus.health")
-    @Doc("Whether blocks become final; if not, what the node waits for, which validators are not connected"
-            + " or do not vote, and whose clock is wrong.")
+    @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are" + " disconnected, are not voting or have clock skew.")
     Health health() {
         ReplicaSnapshot snapshot = node.consensus();
         ValidatorSet set = snapshot.epoch().set();

@@ -11,8 +11,7 @@ public record ReadOptions(
         Height minHeight,
 
         @Doc(
-                "bounded: refused by a node that knows that it is stale; stale: whatever the node has; linearizable: includes"
-                        + " every write that was acknowledged before the call")
+                "bounded: rejected if the node knows it is stale; stale: the node's current state," + " however old; linearizable: includes every write that was acknowledged before the call")
         @Values(
                 oneOf = {BOUNDED, STALE, LINEARIZABLE},
                 fallback = BOUNDED)

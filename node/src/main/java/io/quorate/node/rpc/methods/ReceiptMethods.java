@@ -46,33 +46,30 @@ final class ReceiptMethods {
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
     private final Semaphore absencePermit;
 
-    /** @param atATime maximum number of receipts built at a time, so that long ones cannot occupy all workers */
-    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int atATime) {
+    /** @param maxConcurrent maximum number of receipts built at a time, so that long ones cannot occupy all workers */
+    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int maxConcurrent) {
         this.absencePermit = absencePermit;
         this.node = node;
         this.reads = reads;
-        this.permits = new Semaphore(atATime);
+        this.permits = new Semaphore(maxConcurrent);
     }
 
     @RpcFunction(
             value = "chain.receipt",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
-    @Doc("A receipt of a decision or key as it is now (also that there is none), or of a final transaction (with"
-            + " its expiry also that it never executed): it verifies offline against the genesis file. Give"
-            + " exactly one of the first three.")
+    @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the" + " absence of a decision or key, the result of a final transaction or, given its expiry, that a" + " transaction never executed. Specify exactly one of decision, key and tx.")
     CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
                     Optional<String> key,
             @Doc("the transaction's id") Optional<TransactionId> tx,
-            @Doc("the transaction's expiry: if none of this id was executed, that is shown, from a minute or two"
-                            + " after the expiry until ten minutes after it")
+            @Doc("the transaction's expiry, to prove that it never executed; the proof is available from one" + " or two minutes after the expiry until ten minutes after it")
                     @Values(min = 0)
                     Optional<BlockTime> expiryMillis,
             @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
                     Optional<Height> from,
             ReadOptions options,
-            @Doc("with key: the table of a module that has it, as module/table") Optional<String> table,
+            @Doc("the table that contains key, as module/table") Optional<String> table,
             Arguments call)
             throws RpcException {
         if (table.isPresent()) {
@@ -85,7 +82,7 @@ final class ReceiptMethods {
         if (Stream.of(decision, key, tx).filter(Optional::isPresent).count() != 1) {
             throw Arguments.invalid(
                     tx.isPresent() ? "tx" : key.isPresent() ? "key" : "decision",
-                    "or another of \"decision\", \"key\", \"tx\": give exactly one");
+                    "is invalid: specify exactly one of \"decision\", \"key\" and \"tx\"");
         }
         if (tx.isPresent()) {
             // An execution never changes, so a stale node may prove it too.
@@ -123,7 +120,7 @@ final class ReceiptMethods {
     private static RpcException busy() {
         return RpcError.of(
                         ErrorCode.OVERLOADED,
-                        "the node makes as many receipts at a time as it may: ask again in a moment")
+                        "too many concurrent receipt requests: retry shortly")
                 .asException();
     }
 
@@ -132,7 +129,7 @@ final class ReceiptMethods {
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
         if (found.isEmpty() && TransactionWindow.knows(state, id)) {
-            throw notShown(id, new Absence.Executed());
+            throw notProvable(id, new Absence.Executed());
         }
         if (found.isEmpty() && expiry.isPresent()) {
             return unexecuted(id, expiry.get(), state, from);
@@ -140,8 +137,7 @@ final class ReceiptMethods {
         if (found.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
-                            "no block from height " + node.blocks().oldest() + " on has the transaction " + id
-                                    + ". If it never executed, give its expiry too, to get a proof of that")
+                            "transaction " + id + " not found in the blocks from height " + node.blocks().oldest() + ". To prove that it never executed, also specify its expiry")
                     .with("txId", id.toString())
                     .asException();
         }
@@ -167,24 +163,21 @@ final class ReceiptMethods {
             throws RpcException {
         Absence absence = new ChainQueries(state).absence(id, expiry);
         if (!(absence instanceof Absence.Shown shown)) {
-            throw notShown(id, absence);
+            throw notProvable(id, absence);
         }
         Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", ChainQueries.executedKey(), state);
         return new Receipt.Unexecuted(id, expiry, executed, shown.gaps());
     }
 
-    private static RpcException notShown(TransactionId id, Absence why) {
+    private static RpcException notProvable(TransactionId id, Absence why) {
         String code = "EXECUTED";
-        String message = "a transaction with the id " + id + " was executed, and its block was removed from this node";
+        String message = "transaction " + id + " was executed, but its block was pruned on this node";
         if (why instanceof Absence.TooEarly) {
             code = "TOO_EARLY";
-            message = "transaction " + id
-                    + " may still execute, or its expiry is less than two minutes ago in the chain's"
-                    + " time: ask again then";
+            message = "transaction " + id + " may still execute, or expired less than two minutes ago in block time: retry later";
         } else if (why instanceof Absence.TooLate) {
             code = "TOO_LATE";
-            message = "what was executed at the time of transaction " + id
-                    + " is told until ten minutes after its expiry, and no more";
+            message = "too late to prove that transaction " + id + " never executed: the proof is only available until ten minutes after its expiry";
         }
         return RpcError.of(ErrorCode.NOT_FOUND, message)
                 .with("code", code)
@@ -200,7 +193,7 @@ final class ReceiptMethods {
         return Arguments.valid(
                 kind.equals(LedgerEntries.DECISION) ? kind : LedgerEntries.KEY,
                 () -> entries.key(kind, name)
-                        .orElseThrow(() -> new IllegalArgumentException("there can be none of this name")));
+                        .orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
     }
 
     private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) throws RpcException {

@@ -7,7 +7,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
-import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
+import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.mempool.Admission;
 import io.quorate.protocol.types.Bytes;
@@ -31,7 +31,7 @@ import java.util.function.Function;
  */
 public final class SignedCalls {
     public static final String OPEN_CIRCUIT =
-            "circuit breaker open: the last calls did not become final. Retry in 30 s";
+            "circuit breaker open: recent calls were not finalized. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);
@@ -67,7 +67,7 @@ public final class SignedCalls {
      * @param instance the instance whose rate counts the operation; empty if an account signs it
      */
     public record Ready(Optional<String> instance, Signer signer, Operation operation) implements Prepared {}
-    /** What became of an operation. */
+    /** The outcome of an operation. */
     public sealed interface Outcome {}
     /** The operation succeeded in a final block. */
     public record Executed(Bytes result, Height height, TransactionId id) implements Outcome {}
@@ -110,17 +110,17 @@ public final class SignedCalls {
     private CompletableFuture<List<Outcome>> send(
             List<? extends Prepared> operations, Optional<CircuitBreaker.Attempt> attempt) {
         TransactionBatch batch = new TransactionBatch();
-        List<CompletableFuture<Ending>> endings = new ArrayList<>();
+        List<CompletableFuture<Completion>> completions = new ArrayList<>();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
         for (Prepared operation : operations) {
             outcomes.add(refusal(operation, attempt.isPresent())
                     .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> start((Ready) operation, batch, endings)));
+                    .orElseGet(() -> start((Ready) operation, batch, completions)));
         }
         submitter.submit(batch);
         return CompletableFuture.allOf(outcomes.toArray(new CompletableFuture<?>[0]))
                 .thenApply(done -> {
-                    attempt.ifPresent(admitted -> report(admitted, endings));
+                    attempt.ifPresent(admitted -> report(admitted, completions));
                     return outcomes.stream().map(CompletableFuture::join).toList();
                 });
     }
@@ -136,66 +136,66 @@ public final class SignedCalls {
         }
         return ((Ready) operation).instance().flatMap(instance -> {
             OptionalLong wait = rates.count(instance);
-            return wait.isPresent() ? Optional.of(tooMany(instance, wait.getAsLong())) : Optional.empty();
+            return wait.isPresent() ? Optional.of(rateLimited(instance, wait.getAsLong())) : Optional.empty();
         });
     }
 
     private CompletableFuture<Outcome> start(
-            Ready operation, TransactionBatch batch, List<CompletableFuture<Ending>> endings) {
+            Ready operation, TransactionBatch batch, List<CompletableFuture<Completion>> completions) {
         CompletableFuture<Outcome> outcome;
         try {
             Transaction transaction = submitter.sign(
                     operation.signer(), List.of(operation.operation().encode()));
-            CompletableFuture<Ending> ending = submitter.send(transaction, batch, timeout);
-            endings.add(ending);
-            outcome = ending.thenApply(done -> outcome(transaction, done));
+            CompletableFuture<Completion> completion = submitter.send(transaction, batch, timeout);
+            completions.add(completion);
+            outcome = completion.thenApply(done -> outcome(transaction, done));
         } catch (RuntimeException | Error e) {
             // Errors are caught too: if a probe never ended, the circuit breaker would stay open forever.
-            endings.add(CompletableFuture.failedFuture(e));
+            completions.add(CompletableFuture.failedFuture(e));
             outcome = CompletableFuture.failedFuture(e);
         }
         return outcome.exceptionally(fault -> new Failed(JsonRpc.internal(fault)));
     }
 
     /** A call counts as failed if the node failed with all operations that it sent. */
-    private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Ending>> endings) {
-        if (endings.isEmpty()) {
+    private static void report(CircuitBreaker.Attempt attempt, List<CompletableFuture<Completion>> completions) {
+        if (completions.isEmpty()) {
             attempt.notMade();
-        } else if (endings.stream().allMatch(SignedCalls::isNodeFault)) {
+        } else if (completions.stream().allMatch(SignedCalls::isNodeFault)) {
             attempt.failed();
         } else {
             attempt.succeeded();
         }
     }
 
-    private static Failed tooMany(String instance, long waitNanos) {
+    private static Failed rateLimited(String instance, long waitNanos) {
         long millis = waitNanos / 1_000_000 + 1;
         return new Failed(RpcError.of(
                         ErrorCode.RATE_LIMITED,
-                        "instance \"" + instance + "\" has cast its votes of this minute: again in " + millis + " ms")
+                        "instance \"" + instance + "\" exceeded its vote rate limit: retry in " + millis + " ms")
                 .with("retryAfterMillis", millis));
     }
 
-    private static boolean isNodeFault(CompletableFuture<Ending> ending) {
-        if (ending.isCompletedExceptionally()) {
+    private static boolean isNodeFault(CompletableFuture<Completion> completion) {
+        if (completion.isCompletedExceptionally()) {
             return true;
         }
-        return ending.join() instanceof Ending.Refused refused
+        return completion.join() instanceof Completion.Refused refused
                 ? !CLIENT_FAULTS.contains(refused.refusal().code())
-                : !(ending.join() instanceof Ending.Final);
+                : !(completion.join() instanceof Completion.Final);
     }
 
-    private Outcome outcome(Transaction transaction, Ending ending) {
+    private Outcome outcome(Transaction transaction, Completion completion) {
         TransactionId id = transaction.id();
-        if (ending instanceof Ending.Refused refused) {
+        if (completion instanceof Completion.Refused refused) {
             return new Failed(TransactionMethods.refused(refused.refusal(), id));
         }
-        if (ending instanceof Ending.TimeUp) {
+        if (completion instanceof Completion.TimedOut) {
             lookup.remember(id, transaction.expiry());
-            return new Failed(TransactionMethods.late(id, timeout)
+            return new Failed(TransactionMethods.timedOut(id, timeout)
                     .with("expiryMillis", transaction.expiry().millis()));
         }
-        if (!(ending instanceof Ending.Final done)) {
+        if (!(completion instanceof Completion.Final done)) {
             return new Failed(TransactionMethods.overloaded());
         }
         Height height = done.transaction().height();

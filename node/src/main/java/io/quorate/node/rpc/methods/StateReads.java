@@ -11,7 +11,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
-import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
+import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockHeader;
@@ -59,12 +59,12 @@ public final class StateReads {
         this.heights = new HeightWaiters(node);
     }
 
-    /** Makes an answer from a snapshot, which is closed afterwards. */
+    /** Computes a result from a snapshot, which is closed afterwards. */
     public interface Query<T> {
         T of(StateSnapshot state, AsOf asOf) throws RpcException;
     }
 
-    /** Begins a read on the calling thread, which must be one of the RPC. */
+    /** Begins a read on the calling thread, which must be an RPC thread. */
     public <T> CompletableFuture<RpcAnswer<T>> read(ReadOptions options, Caller caller, Query<T> query) {
         Read<T> read = new Read<>(options, caller, query);
         read.run(read::attempt);
@@ -101,11 +101,11 @@ public final class StateReads {
         Read(ReadOptions options, Caller caller, Query<T> query) {
             this.caller = caller;
             this.query = query;
-            // Whoever runs quorate inspect has asked for old data.
+            // Stale reads are expected under quorate inspect.
             this.allowsStale = options.allowsStale() || node.progress() == Progress.STOPPED;
             this.needsBarrier = options.isLinearizable();
-            long ofPeers = allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
-            this.minHeight = new Height(Math.max(options.minHeight().number(), ofPeers));
+            long peerHeight = allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
+            this.minHeight = new Height(Math.max(options.minHeight().number(), peerHeight));
             var unused = answer.whenComplete((done, failure) -> release());
         }
 
@@ -132,17 +132,17 @@ public final class StateReads {
         /** A transaction that is made now executes after everything that is final now, on whichever node. */
         private void writeBarrier() throws RpcException {
             needsBarrier = false;
-            RpcError late = stale("no quorum confirmed the linearizable read" + withinTimeout());
-            CompletableFuture<Ending> written = submitter.writeEmpty(caller, timeout);
-            await(written.copy(), late, () -> {
-                Ending ending = written.join();
-                if (ending instanceof Ending.Final) {
+            RpcError timedOut = stale("no quorum confirmed the linearizable read" + withinTimeout());
+            CompletableFuture<Completion> written = submitter.writeEmpty(caller, timeout);
+            await(written.copy(), timedOut, () -> {
+                Completion completion = written.join();
+                if (completion instanceof Completion.Final) {
                     takeSnapshot();
-                } else if (ending instanceof Ending.Refused refused) {
+                } else if (completion instanceof Completion.Refused refused) {
                     fail(stale("the empty transaction of the linearizable read was refused ("
                             + refused.refusal().code() + ")"));
                 } else {
-                    fail(ending instanceof Ending.TimeUp ? late : overloaded());
+                    fail(completion instanceof Completion.TimedOut ? timedOut : overloaded());
                 }
             });
         }
@@ -183,9 +183,9 @@ public final class StateReads {
             }
         }
 
-        private void await(CompletableFuture<?> event, RpcError late, Step next) throws RpcException {
+        private void await(CompletableFuture<?> event, RpcError timedOut, Step next) throws RpcException {
             awaited = event;
-            onTimeout = late;
+            onTimeout = timedOut;
             if (timer.isEmpty()) {
                 SlotPool.Slot slot = slots.take(caller.from(), () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
@@ -239,20 +239,18 @@ public final class StateReads {
     private static RpcError outdated(BlockHeader head) {
         return RpcError.of(
                 ErrorCode.STALE,
-                "this node is stale: its newest final block, " + head.height() + ", is from "
-                        + Instant.ofEpochMilli(head.time().millis())
-                        + "; ask another node, or read with consistency \"stale\"");
+                "this node is stale: its newest final block, " + head.height() + ", is from " + Instant.ofEpochMilli(head.time().millis()) + "; try another node, or read with consistency \"stale\"");
     }
 
     static RpcError stale(String reason) {
-        return RpcError.of(ErrorCode.STALE, reason + ": retry, or ask another node");
+        return RpcError.of(ErrorCode.STALE, reason + ": retry, or use another node");
     }
 
     private static RpcError overloaded() {
         return RpcError.of(ErrorCode.OVERLOADED, "too many calls are waiting: retry later");
     }
 
-    /** Names a snapshot in an error. That something is not found means little on a stale node, so the message says so. */
+    /** Adds the snapshot to an error, and marks a stale read in the message, since "not found" may then be outdated. */
     private static RpcError withSnapshot(AsOf asOf, RpcError error) {
         String message = error.message() + (asOf.stale() ? " (stale read, as of block " + asOf.height() + ")" : "");
         return new RpcError(error.code(), message, error.data()).with("asOf", Json.of(asOf));

@@ -41,9 +41,7 @@ final class StorageMethods {
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
-    @Doc("Removes old blocks from this node's disk, with their transactions and receipts. The state stays, and so"
-            + " does each epoch's last block, so that receipts of the current state still verify from genesis."
-            + " Call it again while more is true.")
+    @Doc("Prunes old blocks from this node's disk, with their transactions and results. The state stays, and" + " so does each epoch's last block, so that receipts of the current state still verify from genesis." + " Call it again while more is true.")
     CompletableFuture<RpcAnswer<Pruned>> prune(
             @Doc("how many of the newest blocks to keep, at least " + MIN_KEPT) @Values(min = MIN_KEPT) long keep) {
         return answer(node.removeOld(keep), StorageMethods::prunedOf);
@@ -64,7 +62,7 @@ final class StorageMethods {
             return RpcError.of(ErrorCode.STORAGE_FAILED, String.valueOf(cause.getMessage()));
         }
         if (cause instanceof RejectedExecutionException) {
-            return RpcError.of(ErrorCode.OVERLOADED, "the node has enough to do to its store: try again later");
+            return RpcError.of(ErrorCode.OVERLOADED, "too many storage maintenance tasks are queued: retry later");
         }
         throw new IllegalStateException("store maintenance failed", cause);
     }

@@ -14,7 +14,7 @@ final class TransactionBatch {
     private final List<Transaction> transactions = new ArrayList<>();
     private final List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
 
-    /** Completes with the reason if the transaction was refused. Fails only by faults of this node. */
+    /** Completes with the reason if the transaction was refused. Fails only on internal errors. */
     CompletableFuture<Optional<Refusal>> submit(Transaction transaction) {
         CompletableFuture<Optional<Refusal>> answer = new CompletableFuture<>();
         transactions.add(transaction);

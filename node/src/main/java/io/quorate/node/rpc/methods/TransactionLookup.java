@@ -17,13 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** Finds out what became of a transaction that is in none of the node's blocks (consistency.md, Transactions). Thread-safe. */
+/**
+ * Determines the status of a transaction that is in none of the node's blocks (consistency.md, Transactions).
+ * Thread-safe.
+ */
 final class TransactionLookup {
-    /** Beyond this number the oldest expiry is forgotten, and the caller has to give it. */
-    private static final int REMEMBERED = 16_384;
+    /** Beyond this number the oldest expiry is evicted, and the caller has to supply it. */
+    private static final int MAX_CACHED_EXPIRIES = 16_384;
 
     private final NodeService node;
-    private final Map<TransactionId, BlockTime> expiries = Collections.synchronizedMap(BoundedMap.ofNewest(REMEMBERED));
+    private final Map<TransactionId, BlockTime> expiries = Collections.synchronizedMap(BoundedMap.ofNewest(MAX_CACHED_EXPIRIES));
     private final Semaphore scanPermit;
 
     record Finding(TransactionStatus status, String reason) {}
@@ -59,8 +62,7 @@ final class TransactionLookup {
         if (expiry.isEmpty()) {
             return new Finding(
                     TransactionStatus.UNKNOWN,
-                    "it is in no block from height " + node.blocks().oldest()
-                            + " on, and this node does not know its expiry: give the expiry to learn more");
+                    "not found in the blocks from height " + node.blocks().oldest() + ", and its expiry is unknown: specify the expiry for a more precise status");
         }
         if (!now.isAfter(expiry.get())) {
             return pending(expiry.get());
@@ -72,10 +74,10 @@ final class TransactionLookup {
             if (!TransactionWindow.covers(state, expiry.get())) {
                 return new Finding(
                         TransactionStatus.UNKNOWN,
-                        "it can no longer execute, but may have in a block that this node does not have: ask an archive node");
+                        "it has expired, but may have executed in a block that this node does not have:" + " query an archive node");
             }
         }
-        return new Finding(TransactionStatus.EXPIRED, "it was not executed until its expiry, and never will be");
+        return new Finding(TransactionStatus.EXPIRED, "it expired without being executed");
     }
 
     static Finding pending(BlockTime expiry) {

@@ -15,7 +15,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.methods.TransactionLookup.Finding;
-import io.quorate.node.rpc.methods.TransactionSubmitter.Ending;
+import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.Application.Refusal;
@@ -38,7 +38,7 @@ final class TransactionMethods {
     private static final String ID = "the transaction's id";
     private static final String EXPIRY = "the transaction's expiry; without it, the status may be UNKNOWN";
 
-    /** The mempool refuses with these codes also a transaction that has executed. */
+    /** The mempool also returns these codes for a transaction that has already executed. */
     private static final Set<String> MAYBE_EXECUTED = Set.of(Chain.ALREADY_KNOWN, Chain.EXPIRED);
 
     private final NodeService node;
@@ -69,8 +69,7 @@ final class TransactionMethods {
             value = "tx.submit",
             errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE})
     @Doc(
-            "Submits a signed transaction, and answers with its status: at once or, with waitMillis, when it has executed or"
-                    + " the time is up. It is safe to repeat.")
+            "Submits a signed transaction and returns its status: immediately or, with waitMillis, after" + " execution or the timeout. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(
             @Doc("the whole transaction's bytes, signature included") Bytes transaction,
             @Doc("how long to wait until it is final, at most " + MAX_WAIT_MILLIS)
@@ -82,11 +81,11 @@ final class TransactionMethods {
         try {
             signed = Transaction.fromBytes(transaction.toBytes());
         } catch (IllegalArgumentException e) {
-            throw Arguments.invalid("transaction", "cannot be read: " + e.getMessage());
+            throw Arguments.invalid("transaction", "is malformed: " + e.getMessage());
         }
         modules.check(signed);
-        // The block is read on this thread, whose time the caller is charged for.
-        // If it is damaged, the call fails: the transaction is not pending.
+        // The block is read on this thread, whose time the caller is charged for. If it is corrupt, the call fails: the
+        // transaction is not pending.
         Optional<FinalTransaction> found = BlockStore.ifReadable(
                         () -> node.blocks().locate(signed.id()))
                 .flatMap(location -> node.find(signed.id()));
@@ -101,27 +100,27 @@ final class TransactionMethods {
         BlockTime expiry = signed.expiry();
         return submitter
                 .relay(caller.from(), signed, batch, Duration.ofMillis(waitMillis))
-                .thenCompose(ending -> submitted(id, expiry, ending, caller));
+                .thenCompose(completion -> submitted(id, expiry, completion, caller));
     }
 
     private CompletableFuture<RpcAnswer<Report>> submitted(
-            TransactionId id, BlockTime expiry, Ending ending, Caller caller) {
-        if (ending instanceof Ending.Final done) {
+            TransactionId id, BlockTime expiry, Completion completion, Caller caller) {
+        if (completion instanceof Completion.Final done) {
             return answer(reportOf(id, done.transaction()));
         }
-        if (ending instanceof Ending.Refused refused
+        if (completion instanceof Completion.Refused refused
                 && !MAYBE_EXECUTED.contains(refused.refusal().code())) {
             return CompletableFuture.completedFuture(new RpcAnswer.Failure<>(refused(refused.refusal(), id)));
         }
         lookup.remember(id, expiry);
-        return ending instanceof Ending.Refused
+        return completion instanceof Completion.Refused
                         || node.consensus().head().time().isAfter(expiry)
                 ? reads.queue(ReadOptions.DEFAULT, caller, report(id, Optional.of(expiry)))
                 : answer(reportOf(id, TransactionLookup.pending(expiry), Optional.empty()));
     }
 
     @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE)
-    @Doc("Like tx.get, but if the transaction may still execute, answers when it has or when the time is up.")
+    @Doc("Like tx.get, but if the transaction may still execute, waits for its execution or the timeout.")
     CompletableFuture<RpcAnswer<Report>> await(
             @Doc(ID) TransactionId id,
             @Doc("how long to wait, at most " + MAX_WAIT_MILLIS)
@@ -140,11 +139,11 @@ final class TransactionMethods {
                             && now.value().status() == open)) {
                 return CompletableFuture.completedFuture(first);
             }
-            return submitter.await(caller.from(), id, limit).thenCompose(ending -> {
-                if (ending instanceof Ending.Final done) {
+            return submitter.await(caller.from(), id, limit).thenCompose(completion -> {
+                if (completion instanceof Completion.Final done) {
                     return answer(reportOf(id, done.transaction()));
                 }
-                return ending instanceof Ending.Overloaded
+                return completion instanceof Completion.Overloaded
                         ? CompletableFuture.completedFuture(new RpcAnswer.Failure<>(overloaded()))
                         : reads.queue(options, caller, report(id, expiry));
             });
@@ -183,16 +182,16 @@ final class TransactionMethods {
     }
 
     /** The error for a transaction that was not final in time. */
-    static RpcError late(TransactionId id, Duration limit) {
+    static RpcError timedOut(TransactionId id, Duration limit) {
         return RpcError.of(
                         ErrorCode.NOT_FINAL_IN_TIME,
-                        "not final within " + limit.toMillis() + " ms; it may still become final: ask tx.wait")
+                        "not finalized within " + limit.toMillis() + " ms; the transaction may still execute: check with tx.wait")
                 .with("txId", id.toString());
     }
 
     /** The error for a call that cannot wait because too many do. */
     static RpcError overloaded() {
-        return RpcError.of(ErrorCode.OVERLOADED, "too many calls wait for finality: try again later");
+        return RpcError.of(ErrorCode.OVERLOADED, "too many calls are waiting for finality: retry later");
     }
 
     private static CompletableFuture<RpcAnswer<Report>> answer(Report report) {

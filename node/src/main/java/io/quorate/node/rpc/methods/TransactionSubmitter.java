@@ -36,12 +36,12 @@ final class TransactionSubmitter {
     /** Time until the expiry of transactions that the node signs. */
     private static final Duration TIME_TO_LIVE = Duration.ofMinutes(5);
 
-    /** Receipts up to this footprint are cheap enough to write for all waiting calls on one thread. */
-    private static final long SHORT_RECEIPT_BYTES = 16 << 10;
+    /** Results up to this footprint are cheap enough to serialize for all waiting calls on one thread. */
+    private static final long SMALL_RESULT_BYTES = 16 << 10;
 
     private final NodeService node;
     private final Workers workers;
-    private final ThrottledCalls longAnswers;
+    private final ThrottledCalls largeResponses;
     private final InstantSource clock;
     /** Limits the calls that wait for transactions signed by the node. */
     private final Semaphore ownPermits;
@@ -65,11 +65,11 @@ final class TransactionSubmitter {
             Workers workers,
             Clocks clocks,
             int waiting,
-            ThrottledCalls longAnswers,
+            ThrottledCalls largeResponses,
             Optional<SubmissionPace> pace) {
         this.node = node;
         this.workers = workers;
-        this.longAnswers = longAnswers;
+        this.largeResponses = largeResponses;
         this.clock = clocks.wall();
         this.ownPermits = new Semaphore(waiting);
         this.clientSlots = new SlotPool(waiting, clocks.nanos());
@@ -77,15 +77,15 @@ final class TransactionSubmitter {
     }
 
     /** The outcome of a wait. */
-    sealed interface Ending {
+    sealed interface Completion {
         /** The transaction is final; its receipt says whether it succeeded. */
-        record Final(FinalTransaction transaction) implements Ending {}
+        record Final(FinalTransaction transaction) implements Completion {}
         /** The mempool refused the transaction. */
-        record Refused(Refusal refusal) implements Ending {}
+        record Refused(Refusal refusal) implements Completion {}
         /** The timeout was reached; the transaction may still become final. */
-        record TimeUp() implements Ending {}
+        record TimedOut() implements Completion {}
         /** Too many calls wait already; the transaction was not submitted. */
-        record Overloaded() implements Ending {}
+        record Overloaded() implements Completion {}
     }
     /** Creates and signs a transaction. */
     Transaction sign(Signer signer, List<byte[]> operations) {
@@ -105,18 +105,18 @@ final class TransactionSubmitter {
     }
 
     /** Waits for a transaction signed by the node, and adds it to a batch that the caller submits. */
-    CompletableFuture<Ending> send(Transaction transaction, TransactionBatch batch, Duration timeout) {
+    CompletableFuture<Completion> send(Transaction transaction, TransactionBatch batch, Duration timeout) {
         if (!ownPermits.tryAcquire()) {
-            return CompletableFuture.completedFuture(new Ending.Overloaded());
+            return CompletableFuture.completedFuture(new Completion.Overloaded());
         }
-        CompletableFuture<Ending> ending = new CompletableFuture<>();
+        CompletableFuture<Completion> completion = new CompletableFuture<>();
         // Waits before the transaction is submitted, so that its finality cannot be missed.
-        CompletableFuture<Ending> answer = await(ending, transaction.id(), timeout, ownPermits::release);
+        CompletableFuture<Completion> answer = await(completion, transaction.id(), timeout, ownPermits::release);
         var unused = batch.submit(transaction).whenComplete((refusal, fault) -> {
             if (fault != null) {
-                ending.completeExceptionally(fault);
+                completion.completeExceptionally(fault);
             } else {
-                refusal.ifPresent(why -> ending.complete(new Ending.Refused(why)));
+                refusal.ifPresent(why -> completion.complete(new Completion.Refused(why)));
             }
         });
         // The caller goes on by reading the state, which must not delay the node's other events.
@@ -124,84 +124,83 @@ final class TransactionSubmitter {
     }
 
     /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */
-    CompletableFuture<Ending> writeEmpty(Caller caller, Duration timeout) throws RpcException {
+    CompletableFuture<Completion> writeEmpty(Caller caller, Duration timeout) throws RpcException {
         Transaction empty = sign(emptyWriter, List.of());
         admit(caller, empty);
         TransactionBatch batch = new TransactionBatch();
-        CompletableFuture<Ending> ending = relay(caller.from(), empty, batch, timeout);
+        CompletableFuture<Completion> completion = relay(caller.from(), empty, batch, timeout);
         submit(batch);
-        return ending;
+        return completion;
     }
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
     void admit(Caller caller, Transaction transaction) throws RpcException {
-        if (pace.isPresent() && caller.distrust().isPresent()) {
-            admitStranger(pace.get(), caller.from(), transaction);
+        if (pace.isPresent() && caller.denialReason().isPresent()) {
+            admitUntrusted(pace.get(), caller.from(), transaction);
         }
     }
 
-    private void admitStranger(SubmissionPace strangers, Origin from, Transaction transaction) throws RpcException {
+    private void admitUntrusted(SubmissionPace limiter, Origin from, Transaction transaction) throws RpcException {
         if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "this node's disk is nearly full, so it takes no transactions from other machines: use"
-                                    + " another node, and tell the operator")
+                            "this node's disk is nearly full, so it rejects transactions from remote" + " clients: use another node, and notify the operator")
                     .asException();
         }
         ReplicaSnapshot now = node.consensus();
-        if (!strangers.admit(
+        if (!limiter.admit(
                 from,
                 StrangerPace.price(transaction),
                 now.head().height(),
                 now.epoch().set())) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "callers from other machines submit more than a node without --rpc-token-file takes:"
-                                    + " send it again in some seconds")
+                            "rate limit exceeded for remote transactions on a node without" + " --rpc-token-file: retry in a few seconds")
                     .asException();
         }
     }
 
-    /** Submits a batch. What follows its admission runs on a thread of the RPC. */
+    /** Submits a batch. Its completions run on an RPC thread. */
     void submit(TransactionBatch batch) {
         batch.sendTo(node, workers::finish);
     }
 
     /** Waits for any transaction on behalf of a client. No further thread is woken for a short answer. */
-    CompletableFuture<Ending> await(Origin from, TransactionId id, Duration timeout) {
+    CompletableFuture<Completion> await(Origin from, TransactionId id, Duration timeout) {
         return await(from, id, timeout, new CompletableFuture<>());
     }
 
     /**
-     * Adds a client's transaction to a batch, and waits for it. The wait begins first, on the caller's thread. So a
-     * transaction that is final soon brings its block along, and the one thread that answers all batches reads nothing.
+     * Adds a client's transaction to a batch, and waits for it. The wait begins first, on the caller's thread. A
+     * transaction that is finalized soon is then delivered with its block, so the single completion thread does no disk
+     * reads.
      */
-    CompletableFuture<Ending> relay(Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
-        CompletableFuture<Ending> ending = new CompletableFuture<>();
-        CompletableFuture<Ending> waited = timeout.isZero()
-                ? CompletableFuture.completedFuture(new Ending.TimeUp())
-                : await(from, transaction.id(), timeout, ending);
+    CompletableFuture<Completion> relay(Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
+        CompletableFuture<Completion> completion = new CompletableFuture<>();
+        CompletableFuture<Completion> waited = timeout.isZero()
+                ? CompletableFuture.completedFuture(new Completion.TimedOut())
+                : await(from, transaction.id(), timeout, completion);
         return batch.submit(transaction)
                 .thenCompose(refusal -> refusal.map(
-                                why -> CompletableFuture.<Ending>completedFuture(new Ending.Refused(why)))
+                                why -> CompletableFuture.<Completion>completedFuture(new Completion.Refused(why)))
                         .orElse(waited))
-                .whenComplete((outcome, fault) -> ending.complete(new Ending.TimeUp()));
+                .whenComplete((outcome, fault) -> completion.complete(new Completion.TimedOut()));
     }
 
-    private CompletableFuture<Ending> await(
-            Origin from, TransactionId id, Duration timeout, CompletableFuture<Ending> ending) {
-        Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> ending.complete(new Ending.Overloaded()));
+    private CompletableFuture<Completion> await(
+            Origin from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
+        Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> completion.complete(new Completion.Overloaded()));
         if (slot.isEmpty()) {
-            return CompletableFuture.completedFuture(new Ending.Overloaded());
+            return CompletableFuture.completedFuture(new Completion.Overloaded());
         }
         slot.get().use(true);
-        CompletableFuture<Ending> answer = await(ending, id, timeout, slot.get()::release);
+        CompletableFuture<Completion> answer = await(completion, id, timeout, slot.get()::release);
         if (answer.isDone() || from.equals(Origin.LOOPBACK)) {
             return answer;
         }
-        return answer.thenCompose(outcome -> outcome instanceof Ending.Final done
-                        && done.transaction().receipt().footprint() > SHORT_RECEIPT_BYTES
-                ? findInTurn(from, id)
+        return answer.thenCompose(outcome -> outcome instanceof Completion.Final done
+                        && done.transaction().receipt().footprint() > SMALL_RESULT_BYTES
+                ? findThrottled(from, id)
                 : CompletableFuture.completedFuture(outcome));
     }
 
@@ -209,22 +208,22 @@ final class TransactionSubmitter {
      * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds no
      * receipt.
      */
-    private CompletableFuture<Ending> findInTurn(Origin from, TransactionId id) {
+    private CompletableFuture<Completion> findThrottled(Origin from, TransactionId id) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        CompletableFuture<Ending> ending = turn.thenApply(granted -> granted
-                ? node.find(id).<Ending>map(Ending.Final::new).orElseGet(Ending.TimeUp::new)
-                : new Ending.Overloaded());
-        longAnswers.run(from, () -> turn.complete(true), () -> turn.complete(false));
-        return ending;
+        CompletableFuture<Completion> completion = turn.thenApply(granted -> granted
+                ? node.find(id).<Completion>map(Completion.Final::new).orElseGet(Completion.TimedOut::new)
+                : new Completion.Overloaded());
+        largeResponses.run(from, () -> turn.complete(true), () -> turn.complete(false));
+        return completion;
     }
 
     /**
-     * Waits for the first ending.
+     * Waits for the first outcome.
      *
-     * @param release frees the place of the waiting call
+     * @param release releases the slot of the waiting call
      */
-    private CompletableFuture<Ending> await(
-            CompletableFuture<Ending> ending, TransactionId id, Duration timeout, Runnable release) {
+    private CompletableFuture<Completion> await(
+            CompletableFuture<Completion> completion, TransactionId id, Duration timeout, Runnable release) {
         CompletableFuture<FinalTransaction> whenFinal;
         try {
             whenFinal = node.whenFinal(id);
@@ -233,8 +232,8 @@ final class TransactionSubmitter {
             throw e;
         }
         // A transaction that is final already completes the call here, even if the timeout is 0.
-        var unused = whenFinal.thenAccept(done -> ending.complete(new Ending.Final(done)));
-        return ending.completeOnTimeout(new Ending.TimeUp(), timeout.toNanos(), TimeUnit.NANOSECONDS)
+        var unused = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
+        return completion.completeOnTimeout(new Completion.TimedOut(), timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((outcome, fault) -> {
                     whenFinal.cancel(false);
                     release.run();

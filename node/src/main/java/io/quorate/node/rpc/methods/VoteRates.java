@@ -7,20 +7,20 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the votes of each instance in any minute (ledger.md, JSON-RPC). Tracks at most {@link #INSTANCES} instances and evicts
+ * Limits the votes of each instance in any minute (ledger.md, JSON-RPC). Tracks at most {@link #MAX_INSTANCES} instances and evicts
  * the one that voted longest ago. Thread-safe.
  */
 final class VoteRates {
-    static final int INSTANCES = 10_000;
+    static final int MAX_INSTANCES = 10_000;
 
     private static final long WINDOW = Duration.ofMinutes(1).toNanos();
 
-    private final int votesAMinute;
+    private final int votesPerMinute;
     private final LongSupplier nanos;
-    private final Map<String, VoteTimes> byInstance = BoundedMap.ofLastUsed(INSTANCES);
+    private final Map<String, VoteTimes> byInstance = BoundedMap.ofLastUsed(MAX_INSTANCES);
 
-    VoteRates(int votesAMinute, LongSupplier nanos) {
-        this.votesAMinute = votesAMinute;
+    VoteRates(int votesPerMinute, LongSupplier nanos) {
+        this.votesPerMinute = votesPerMinute;
         this.nanos = nanos;
     }
 
@@ -32,7 +32,7 @@ final class VoteRates {
 
     /** Ring buffer of the times of an instance's last votes. It grows on demand. */
     private final class VoteTimes {
-        private long[] times = new long[Math.min(votesAMinute, 4)];
+        private long[] times = new long[Math.min(votesPerMinute, 4)];
         private int first;
         private int size;
 
@@ -41,7 +41,7 @@ final class VoteRates {
                 first = (first + 1) % times.length;
                 size--;
             }
-            if (size == votesAMinute) {
+            if (size == votesPerMinute) {
                 return OptionalLong.of(times[first] + WINDOW - now);
             }
             if (size == times.length) {
@@ -53,7 +53,7 @@ final class VoteRates {
         }
 
         private void grow() {
-            long[] larger = new long[(int) Math.min(votesAMinute, 2L * times.length)];
+            long[] larger = new long[(int) Math.min(votesPerMinute, 2L * times.length)];
             for (int i = 0; i < size; i++) {
                 larger[i] = times[(first + i) % times.length];
             }

@@ -47,16 +47,16 @@ final class AccessPolicy {
         if (!hosts.allow(head)) {
             return Optional.of(HttpAnswer.text(
                     HttpResponseStatus.FORBIDDEN,
-                    "this node is not served under the name in the Host header: use localhost, or allow the name"));
+                    "Host header not allowed: use localhost, or allow the name with --rpc-hosts"));
         }
-        if (isFromForeignPage(head.headers()) && allowedOrigin(head.headers()).isEmpty()) {
+        if (isCrossOrigin(head.headers()) && allowedOrigin(head.headers()).isEmpty()) {
             return Optional.of(HttpAnswer.text(
-                    HttpResponseStatus.FORBIDDEN, "web pages of this origin may not call: allow the origin"));
+                    HttpResponseStatus.FORBIDDEN, "origin not allowed: allow it with --rpc-origins"));
         }
         if (needsToken
                 && access.token().isPresent()
                 && !hasToken(head, access.token().get())) {
-            return Optional.of(HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, "a bearer token is needed")
+            return Optional.of(HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, "a bearer token is required")
                     .with("WWW-Authenticate", "Bearer"));
         }
         return Optional.empty();
@@ -69,29 +69,25 @@ final class AccessPolicy {
      * service tricked into making the request, or a foreign web page in a browser. So the operator has to send a token. On
      * development chains, whose keys are public, no token is set and the checks of the headers are enough.
      */
-    Optional<String> distrust(HttpHead head) {
-        boolean here =
-                head.local().isLoopbackAddress() && !isForwarded(head.headers()) && !isFromForeignPage(head.headers());
-        if (!access.unsafe() && !here) {
+    Optional<String> denialReason(HttpHead head) {
+        boolean isLocal =
+                head.local().isLoopbackAddress() && !isForwarded(head.headers()) && !isCrossOrigin(head.headers());
+        if (!access.unsafe() && !isLocal) {
             return Optional.of(
-                    "call it from the node's own machine, by no proxy and from no web page elsewhere, or start the"
-                            + " node with --rpc-methods unsafe");
+                    "call it from the node's own machine, not through a proxy or a cross-origin page, or" + " start the node with --rpc-methods unsafe");
         }
         if (access.operator().isPresent() && !hasToken(head, access.operator().get())) {
             if (head.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
                 return Optional.of(
-                        "the token that was sent is not this node's; it may be of an earlier start, or of another node with"
-                                + " the same port: give --rpc-token-file BASE_PATH/rpc-token");
+                        "invalid token, possibly from before a restart or from another node on this" + " port: pass --rpc-token-file BASE_PATH/rpc-token");
             }
             return Optional.of(
-                    "show that you are its operator, by the bearer token in the file rpc-token of its base path."
-                            + " Commands find it by themselves if the node's own user runs them on its machine; else give"
-                            + " --rpc-token-file");
+                    "authenticate with the bearer token in BASE_PATH/rpc-token. Commands find it" + " automatically when run by the node's user on its machine; otherwise pass" + " --rpc-token-file");
         }
-        boolean proven = access.token().isPresent() || access.operator().isPresent();
-        return access.unsafe() || proven || HostNames.isOwn(head)
+        boolean authenticated = access.token().isPresent() || access.operator().isPresent();
+        return access.unsafe() || authenticated || HostNames.isOwn(head)
                 ? Optional.empty()
-                : Optional.of("call it as localhost, or start the node with --rpc-token-file");
+                : Optional.of("connect via localhost, or start the node with --rpc-token-file");
     }
 
     private static boolean hasToken(HttpHead head, String token) {
@@ -127,13 +123,13 @@ final class AccessPolicy {
         return allowed ? Optional.of(origins.get(0)) : Optional.empty();
     }
 
-    private static boolean isFromForeignPage(HttpHeaders headers) {
+    private static boolean isCrossOrigin(HttpHeaders headers) {
         List<String> origins = headers.getAll(HttpHeaderNames.ORIGIN);
         return !origins.isEmpty()
-                && headers.getAll(HttpHeaderNames.HOST).stream().noneMatch(host -> isOwnPage(origins, host));
+                && headers.getAll(HttpHeaderNames.HOST).stream().noneMatch(host -> isSameOrigin(origins, host));
     }
 
-    private static boolean isOwnPage(List<String> origins, String host) {
+    private static boolean isSameOrigin(List<String> origins, String host) {
         return origins.size() == 1
                 && (origins.get(0).equalsIgnoreCase("http://" + host)
                         || origins.get(0).equalsIgnoreCase("https://" + host));
@@ -151,7 +147,7 @@ final class AccessPolicy {
                 .toList();
         return head.method().equals(HttpMethod.GET)
                 && named.size() == 1
-                && isSame(named.get(0), BEARER + encoded(token));
+                && constantTimeEquals(named.get(0), BEARER + encoded(token));
     }
 
     private static String encoded(String token) {
@@ -159,12 +155,12 @@ final class AccessPolicy {
     }
 
     /** Compares in constant time. */
-    private static boolean isSame(String sent, String expected) {
+    private static boolean constantTimeEquals(String sent, String expected) {
         return MessageDigest.isEqual(sent.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 
     private static boolean hasBearerHeader(HttpHeaders headers, String token) {
         List<String> sent = headers.getAll(HttpHeaderNames.AUTHORIZATION);
-        return sent.size() == 1 && isSame(sent.get(0), "Bearer " + token);
+        return sent.size() == 1 && constantTimeEquals(sent.get(0), "Bearer " + token);
     }
 }

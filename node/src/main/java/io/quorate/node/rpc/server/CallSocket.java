@@ -20,7 +20,7 @@ record CallSocket(
         Feed feed,
         Supplier<ByteBudget.Share> shares,
         Origin from,
-        Optional<String> distrust,
+        Optional<String> denialReason,
         SocketLimits limits,
         Drain drain)
         implements SocketService {
@@ -35,7 +35,7 @@ record CallSocket(
     @Override
     public Listener opened(SocketPeer peer) {
         // Half the queue, so that a single long response cannot exceed it and close the connection.
-        Subscriber subscriber = feed.connect(peer, from, distrust, limits.queueBytes() / 2);
+        Subscriber subscriber = feed.connect(peer, from, denialReason, limits.queueBytes() / 2);
         return new Listener() {
             @Override
             public void received(byte[] message) {
@@ -64,7 +64,7 @@ record CallSocket(
             SocketPeer peer, Subscriber.Message caller, int length, CompletableFuture<Optional<byte[]>> answer) {
         var unused = answer.whenComplete((document, failure) -> {
             if (failure != null) {
-                peer.close(INTERNAL_ERROR, "a fault of the node");
+                peer.close(INTERNAL_ERROR, "internal error");
             } else {
                 document.ifPresent(peer::send);
             }

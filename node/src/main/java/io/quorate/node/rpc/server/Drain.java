@@ -5,9 +5,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** What a server must know to stop without failed requests: the calls in progress, and who checks it. Thread-safe. */
+/** Tracks in-flight calls and readiness probes, for a graceful shutdown. Thread-safe. */
 final class Drain {
-    /** A load balancer asks {@code /ready} at least this often. */
+    /** A load balancer polls {@code /ready} at least this often. */
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
 
     private final LongSupplier nanoClock;

@@ -13,18 +13,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
-/** Answers {@code /health} or {@code /ready}. Nobody pays for these, so all that ask at one time share a check. Thread-safe. */
+/**
+ * Serves {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one check.
+ * Thread-safe.
+ */
 final class Probe {
     private record Answers(HttpAnswer brief, HttpAnswer detailed) {}
 
     private final SharedReading<Answers> check;
 
-    /** @param problem why the answer is 503; empty for 200 */
+    /** @param problem why the status is 503; empty for 200 */
     Probe(NodeService node, Workers workers, Supplier<Optional<String>> problem) {
-        this.check = new SharedReading<>(workers::soon, () -> answers(node, problem.get()));
+        this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem.get()));
     }
 
-    /** @param detailed false for a caller that may be a web page under a rebound name */
+    /** @param detailed false for a caller that may be a web page using DNS rebinding */
     CompletableFuture<HttpAnswer> answer(boolean detailed) {
         try {
             return check.next().thenApply(answers -> detailed ? answers.detailed() : answers.brief());

@@ -47,10 +47,10 @@ public final class RpcServer implements AutoCloseable {
     private static final int IO_THREADS = 2;
 
     /** When the node is overloaded, bodies up to this length are still parsed, so that the error has the calls' ids. */
-    private static final int SMALL_BODY = 4_096;
+    private static final int SMALL_BODY_BYTES = 4_096;
 
     /** Responses up to this length are possible even when the memory budget is used up. */
-    private static final int FREE_ANSWER = 4_096;
+    private static final int GUARANTEED_RESPONSE_BYTES = 4_096;
 
     private final Drain drain;
     private final HttpServer.Listening http;
@@ -117,21 +117,21 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Prepares a stop without failed requests: {@code /ready} answers 503, and each connection is closed after its next
-     * answer. The server then takes no more connections and waits for the calls in progress.
+     * Begins a graceful shutdown: {@code /ready} returns 503, and each connection is closed after its next response.
+     * The server then stops accepting connections and waits for in-flight calls.
      *
-     * @param notice how long to accept connections still, for a load balancer that asks {@code /ready}; if none has
-     *     asked lately, the server does not wait
-     * @param answers how long to wait for the calls in progress
-     * @return number of calls without an answer
+     * @param gracePeriod how long to keep accepting connections, for a load balancer that polls {@code /ready}; skipped if
+     *     none has polled recently
+     * @param callTimeout how long to wait for in-flight calls
+     * @return number of unfinished calls
      */
-    public int drain(Duration notice, Duration answers) throws InterruptedException {
+    public int drain(Duration gracePeriod, Duration callTimeout) throws InterruptedException {
         http.drain();
         if (drain.begin()) {
-            TimeUnit.NANOSECONDS.sleep(notice.toNanos());
+            TimeUnit.NANOSECONDS.sleep(gracePeriod.toNanos());
         }
         http.refuseConnections();
-        return drain.awaitCalls(answers);
+        return drain.awaitCalls(callTimeout);
     }
 
     /** Stops the server and drops unanswered requests. Returns within 2 s. */
@@ -145,9 +145,9 @@ public final class RpcServer implements AutoCloseable {
     /** The response to a body that was not run because the workers' queue is full. */
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
         RpcError error =
-                RpcError.of(ErrorCode.OVERLOADED, "the node has more calls than it can serve: try again later");
-        // No debt stops refusals, so they must be cheap: a batch of 200 bytes would get 100 errors.
-        return body.length <= SMALL_BODY && body.length > 0 && body[0] == '{'
+                RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
+        // Rejections are not throttled, so they must be cheap: a batch of 200 bytes would get 100 errors.
+        return body.length <= SMALL_BODY_BYTES && body.length > 0 && body[0] == '{'
                 ? rpc.refuse(body, error)
                 : JsonRpc.refuseUnread(error);
     }
@@ -170,7 +170,7 @@ public final class RpcServer implements AutoCloseable {
         private static final String HEALTH = "/health";
         private static final String READY = "/ready";
         private static final List<HttpMethod> READ = List.of(HttpMethod.GET, HttpMethod.HEAD);
-        /** HAProxy asks with OPTIONS by default. */
+        /** HAProxy probes with OPTIONS by default. */
         private static final List<HttpMethod> PROBE = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
         private static final List<HttpMethod> READ_AND_CALL =
@@ -202,7 +202,7 @@ public final class RpcServer implements AutoCloseable {
         }
 
         /** The methods allowed for a path; empty if there is no such path. */
-        private List<HttpMethod> verbs(String path) {
+        private List<HttpMethod> allowedMethods(String path) {
             return switch (path) {
                 case ROOT -> READ_AND_CALL;
                 case HEALTH, READY -> PROBE;
@@ -212,30 +212,30 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public Optional<HttpAnswer> refuse(HttpHead head) {
-            List<HttpMethod> verbs = verbs(head.path());
-            if (verbs.isEmpty()) {
+            List<HttpMethod> allowedMethods = allowedMethods(head.path());
+            if (allowedMethods.isEmpty()) {
                 return Optional.of(HttpAnswer.text(
                         HttpResponseStatus.NOT_FOUND,
-                        "nothing here: POST / for JSON-RPC, GET / for the dashboard, GET /health, GET /ready"));
+                        "not found: use POST / for JSON-RPC, GET / for the dashboard, GET /health, GET" + " /ready"));
             }
-            if (!verbs.contains(head.method())) {
-                String names = verbs.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
+            if (!allowedMethods.contains(head.method())) {
+                String names = allowedMethods.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
                 return Optional.of(HttpAnswer.text(
-                                HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " takes " + names + " only")
+                                HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " allows only " + names)
                         .with("Allow", names));
             }
-            if (verbs.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
+            if (allowedMethods.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
                 return Optional.empty(); // a load balancer sends any Host, or none
             }
-            boolean needsToken = head.method().equals(HttpMethod.POST) || asksForSocket(head);
+            boolean needsToken = head.method().equals(HttpMethod.POST) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head, needsToken)
                     .map(answer -> access.allowedOrigin(head.headers())
-                            .map(origin -> forPage(answer, origin))
+                            .map(origin -> withCors(answer, origin))
                             .orElse(answer));
         }
 
-        private static boolean asksForSocket(HttpHead head) {
+        private static boolean isWebSocketUpgrade(HttpHead head) {
             return head.path().equals(ROOT)
                     && head.method().equals(HttpMethod.GET)
                     && head.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
@@ -243,14 +243,14 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public Optional<SocketService> socket(HttpHead head) {
-            return asksForSocket(head)
+            return isWebSocketUpgrade(head)
                     ? Optional.of(new CallSocket(
                             rpc,
                             throttled,
                             feed,
-                            () -> held.share(FREE_ANSWER),
+                            () -> held.share(GUARANTEED_RESPONSE_BYTES),
                             AccessPolicy.client(head),
-                            access.distrust(head),
+                            access.denialReason(head),
                             config.http().sockets(),
                             drain))
                     : Optional.empty();
@@ -268,34 +268,34 @@ public final class RpcServer implements AutoCloseable {
                 case READY -> ready.answer(access.refuse(head, false).isEmpty());
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
-                        yield calls(head, body, access.distrust(head));
+                        yield calls(head, body, access.denialReason(head));
                     }
-                    boolean asks = head.method().equals(HttpMethod.OPTIONS);
-                    HttpAnswer nothing = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);
+                    boolean preflight = head.method().equals(HttpMethod.OPTIONS);
+                    HttpAnswer noContent = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);
                     yield CompletableFuture.completedFuture(
-                            asks ? nothing : dashboard.at(head.path()).orElse(nothing));
+                            preflight ? noContent : dashboard.at(head.path()).orElse(noContent));
                 }
             };
             return access.allowedOrigin(head.headers())
-                    .map(origin -> answer.thenApply(plain -> forPage(plain, origin)))
+                    .map(origin -> answer.thenApply(plain -> withCors(plain, origin)))
                     .orElse(answer);
         }
 
-        private static HttpAnswer forPage(HttpAnswer answer, String origin) {
+        private static HttpAnswer withCors(HttpAnswer answer, String origin) {
             return answer.with("Access-Control-Allow-Origin", origin)
                     .with("Access-Control-Allow-Methods", "POST")
                     .with("Access-Control-Allow-Headers", "content-type, authorization")
                     .with("Vary", "Origin");
         }
 
-        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Optional<String> distrust) {
-            ByteBudget.Share share = held.share(FREE_ANSWER);
+        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Optional<String> denialReason) {
+            ByteBudget.Share share = held.share(GUARANTEED_RESPONSE_BYTES);
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
             Origin from = AccessPolicy.client(head);
             drain.callBegan();
             throttled.run(
                     from,
-                    () -> forward(rpc.answer(body, Caller.byHttp(from, distrust, share)), answer),
+                    () -> forward(rpc.answer(body, Caller.overHttp(from, denialReason, share)), answer),
                     () -> forward(busy(rpc, body), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {

@@ -53,7 +53,7 @@ class VoteRatesTest {
     void theNumberOfTrackedInstancesIsLimited() {
         VoteRates rates = new VoteRates(1, nanos::get);
         assertThat(rates.count("first")).isEmpty();
-        for (int i = 0; i < VoteRates.INSTANCES; i++) {
+        for (int i = 0; i < VoteRates.MAX_INSTANCES; i++) {
             assertThat(rates.count("i" + i)).isEmpty();
         }
         assertThat(rates.count("first")).isEmpty();

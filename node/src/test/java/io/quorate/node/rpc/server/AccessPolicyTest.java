@@ -28,7 +28,7 @@ class AccessPolicyTest {
         }
         try {
             HttpHead head = new HttpHead(HttpMethod.POST, "/", all, InetAddress.getByName(local), Origin.LOOPBACK);
-            return new AccessPolicy(access).distrust(head).isEmpty();
+            return new AccessPolicy(access).denialReason(head).isEmpty();
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
@@ -95,7 +95,7 @@ class AccessPolicyTest {
         HttpHeaders headers = new DefaultHttpHeaders().add("Host", "localhost").add("Authorization", "Bearer old");
         HttpHead head = new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), Origin.LOOPBACK);
 
-        assertThat(new AccessPolicy(REAL).distrust(head).orElseThrow())
-                .contains("is not this node's", "--rpc-token-file");
+        assertThat(new AccessPolicy(REAL).denialReason(head).orElseThrow())
+                .contains("invalid token", "--rpc-token-file");
     }
 }

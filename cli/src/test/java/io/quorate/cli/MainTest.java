@@ -53,7 +53,7 @@ class MainTest {
         key inspect                        | key inspect: give either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
         genesis show locl                  | there is no chain "locl"; did you mean "local"? (or give the path of a genesis file)
         genesis new                        | genesis new: a chain needs validators: give --validator, or --development N
-        bench --duration soon              | --duration: "soon" is not a duration: write it like 250ms, 20s, 5m or 1h
+        bench --duration soon              | --duration: "soon" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h
         status --rpc nowhere               | --rpc nowhere: write it like http://127.0.0.1:9944
         receipt                            | receipt: give exactly one of --decision, --key, --tx
         receipt --key a --tx b             | receipt: give exactly one of --decision, --key, --tx

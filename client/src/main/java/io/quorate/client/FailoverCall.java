@@ -29,7 +29,8 @@ final class FailoverCall {
             .build();
 
     /** The timeout parameter of each method that waits for a transaction. */
-    private static final Map<String, String> TIMEOUT_PARAMETERS = Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
+    private static final Map<String, String> TIMEOUT_PARAMETERS =
+            Map.of("tx.submit", "waitMillis", "tx.wait", "timeoutMillis");
 
     /** The statuses without a receipt that another node may improve on, the least informative first. */
     private static final List<String> INCOMPLETE = List.of("UNKNOWN", "PENDING", "EXECUTED");
@@ -132,8 +133,8 @@ final class FailoverCall {
         boolean sent = false;
         try {
             if (!last && needsProbe()) {
-                var unused =
-                        exchange(node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
+                var unused = exchange(
+                        node, "system.get_state", withReadOptions(object().put("limit", 0), Consistency.BOUNDED), end);
             }
             // A node must stop waiting early enough for its response to arrive.
             Duration wait = Collections.min(List.of(

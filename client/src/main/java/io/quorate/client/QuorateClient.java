@@ -122,7 +122,11 @@ public record QuorateClient(RpcConnection connection) {
     public BlockTime time() throws RpcErrorException, IOException, InterruptedException {
         BlockTime time = call("chain.head", Json.object(), Head.class).header().timeMillis();
         if (time.isAfter(clock().plus(MAX_CLOCK_LEAD))) {
-            throw new IOException("the node reports block time " + Instant.ofEpochMilli(time.millis()) + ", more than " + MAX_CLOCK_LEAD.toSeconds() + " s ahead of the local clock: correct the local clock or try another node. If the" + " validators' clocks ran fast in the past, block time will not advance until " + Instant.ofEpochMilli(time.millis()));
+            throw new IOException("the node reports block time " + Instant.ofEpochMilli(time.millis()) + ", more than "
+                    + MAX_CLOCK_LEAD.toSeconds()
+                    + " s ahead of the local clock: correct the local clock or try another node. If the"
+                    + " validators' clocks ran fast in the past, block time will not advance until "
+                    + Instant.ofEpochMilli(time.millis()));
         }
         return time;
     }
@@ -223,7 +227,8 @@ public record QuorateClient(RpcConnection connection) {
         ModuleAnswers.Answered answer = call("module.query", parameters, ModuleAnswers.Answered.class);
         String expected = prototype.getDescriptorForType().getFullName();
         if (!answer.type().equals(expected)) {
-            throw new IOException("unexpected response type " + QuotedName.shown(answer.type()) + ", expected " + expected);
+            throw new IOException(
+                    "unexpected response type " + QuotedName.shown(answer.type()) + ", expected " + expected);
         }
         return bind(() -> Encoding.decode(prototype, answer.encoded().toBytes()));
     }

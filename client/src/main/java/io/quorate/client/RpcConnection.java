@@ -72,7 +72,11 @@ public final class RpcConnection {
      * @throws IllegalArgumentException if there is no node
      */
     public RpcConnection(List<Node> nodes, Duration timeout) {
-        this(new Session(nodes), min(timeout, MAX_TIMEOUT), Consistency.BOUNDED, System.nanoTime() + MAX_TIMEOUT.toNanos());
+        this(
+                new Session(nodes),
+                min(timeout, MAX_TIMEOUT),
+                Consistency.BOUNDED,
+                System.nanoTime() + MAX_TIMEOUT.toNanos());
     }
 
     private RpcConnection(Session session, Duration timeout, Consistency consistency, long deadline) {

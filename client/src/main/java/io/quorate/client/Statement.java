@@ -32,7 +32,8 @@ public final class Statement {
      */
     public static String of(Outcome.Proven proven, ModuleSchemas schemas) {
         BlockHeader block = proven.under();
-        return claim(proven.claim(), block.time(), schemas) + ", as of block " + block.height() + " (" + instant(block.time()) + "), finalized by voting power " + proven.signed() + " of " + proven.total();
+        return claim(proven.claim(), block.time(), schemas) + ", as of block " + block.height() + " ("
+                + instant(block.time()) + "), finalized by voting power " + proven.signed() + " of " + proven.total();
     }
 
     public static ObjectNode members(Outcome.Proven proven, ModuleSchemas schemas) {

@@ -308,6 +308,7 @@ class QuorateClientTest {
     void aTimeFarAheadMayComeFromClocksThatWereFast() {
         answersHead(3, System.currentTimeMillis() + 3_600_000);
 
-        assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2))).hasMessageContaining("clocks ran fast in the past");
+        assertThatThrownBy(() -> client().expiry(Duration.ofMinutes(2)))
+                .hasMessageContaining("clocks ran fast in the past");
     }
 }

@@ -63,8 +63,8 @@ final class GenesisReader {
             JsonNode tree = Json.read(bytes);
             if (tree.isObject()
                     && !GenesisJson.FORMAT.equals(tree.path("format").textValue())) {
-                throw new IllegalArgumentException(
-                        "unsupported format, expected \"" + GenesisJson.FORMAT + "\": create a new file with quorate genesis new");
+                throw new IllegalArgumentException("unsupported format, expected \"" + GenesisJson.FORMAT
+                        + "\": create a new file with quorate genesis new");
             }
             return new GenesisReader(Json.parse(tree, GenesisJson.class)).genesis();
         } catch (IllegalArgumentException e) {
@@ -77,7 +77,8 @@ final class GenesisReader {
                 "scheme",
                 scheme,
                 () -> SignatureSchemes.byId(json.scheme())
-                        .orElseThrow(() -> new IllegalArgumentException("unknown scheme " + quoted(json.scheme()) + "; " + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
+                        .orElseThrow(() -> new IllegalArgumentException("unknown scheme " + quoted(json.scheme()) + "; "
+                                + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
         if (json.maxBlockBytes() < Limits.accusation(scheme)) {
             problems.add("maxBlockBytes: must be at least " + Limits.accusation(scheme) + ", for the longest evidence");
         }
@@ -127,7 +128,9 @@ final class GenesisReader {
             return new BlockTime(Instant.parse(json.time()).toEpochMilli());
         } catch (DateTimeParseException | ArithmeticException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    quoted(json.time()) + " is not a valid time since 1970: expected a value such as 2025-01-01T00:00:00Z", e);
+                    quoted(json.time())
+                            + " is not a valid time since 1970: expected a value such as 2025-01-01T00:00:00Z",
+                    e);
         }
     }
 

@@ -87,7 +87,8 @@ public sealed interface JsonSchema {
             if (number >= min && number <= max) {
                 return Optional.empty();
             }
-            return Optional.of(max == Long.MAX_VALUE ? "must be at least " + min : "must be between " + min + " and " + max);
+            return Optional.of(
+                    max == Long.MAX_VALUE ? "must be at least " + min : "must be between " + min + " and " + max);
         }
     }
 
@@ -148,7 +149,8 @@ public sealed interface JsonSchema {
         public Optional<String> problem(JsonNode value) {
             return value.isTextual() && words.contains(value.textValue())
                     ? Optional.empty()
-                    : Optional.of("must be one of " + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
+                    : Optional.of("must be one of "
+                            + words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(", ")));
         }
     }
 
@@ -214,7 +216,8 @@ public sealed interface JsonSchema {
             }
             for (var field : value.properties()) {
                 if (members.stream().noneMatch(member -> member.name().equals(field.getKey()))) {
-                    return Optional.of("has an unknown member \"" + QuotedName.shown(field.getKey()) + "\": expected " + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
+                    return Optional.of("has an unknown member \"" + QuotedName.shown(field.getKey()) + "\": expected "
+                            + members.stream().map(Parameter::name).collect(Collectors.joining(", ")));
                 }
             }
             for (Parameter member : members) {

@@ -67,8 +67,7 @@ public final class ChainAnswers {
             @Doc("block time, in milliseconds since 1970") BlockTime timeMillis,
             @Doc("number of transactions") int transactionCount,
 
-            @Doc("total number of operations")
-            int operationCount,
+            @Doc("total number of operations") int operationCount,
 
             @Doc("length of the transactions in bytes") int bodyBytes,
             @Doc("Merkle root of its transactions") Hash transactionsRoot,

@@ -31,7 +31,10 @@ public final class ConsensusAnswers {
             @Doc("leader of the current view") NamedValidator leader,
             @Doc("this node in the validator set") Optional<NamedValidator> self,
             @Doc("phase of the current view") Phase phase,
-            @Doc("human-readable description of what the view is waiting for") String waitingFor,
+
+            @Doc("human-readable description of what the view is waiting for")
+            String waitingFor,
+
             @Doc("height of the highest final block") Height finalizedHeight,
             @Doc("its id") BlockId finalizedId,
             @Doc("the epoch of the highest finalization") Epoch finalizedEpoch,
@@ -221,7 +224,9 @@ public final class ConsensusAnswers {
             @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")
             String phase,
 
-            @Doc("human-readable description of what the view is waiting for") String waitingFor,
+            @Doc("human-readable description of what the view is waiting for")
+            String waitingFor,
+
             @Doc("height of the highest final block") Height finalizedHeight,
             @Doc("its block time") BlockTime finalizedTimeMillis,
 
@@ -243,7 +248,8 @@ public final class ConsensusAnswers {
             @Doc("validators that are disconnected or unresponsive")
             List<NamedValidator> notConnected,
 
-            @Doc("those in notConnected that this node has banned") List<BannedValidator> banned,
+            @Doc("those in notConnected that this node has banned")
+            List<BannedValidator> banned,
 
             @Doc("those in notConnected whose node is connected with a key other than the one on chain")
             List<NamedValidator> wrongKey,

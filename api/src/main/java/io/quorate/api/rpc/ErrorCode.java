@@ -22,7 +22,8 @@ public enum ErrorCode {
      */
     NOT_FINAL_IN_TIME(
             -32002,
-            "timed out waiting for finality; the transaction may still be finalized; data.txId is its" + " id, and data.expiryMillis its expiry if the node signed it"),
+            "timed out waiting for finality; the transaction may still be finalized; data.txId is its"
+                    + " id, and data.expiryMillis its expiry if the node signed it"),
     /** The block, transaction, certificate, decision, instance or key does not exist. */
     NOT_FOUND(-32003, "no such block, transaction, certificate, decision, instance or key"),
     /** The instance has reached its votes per minute; {@code data.retryAfterMillis} is the time until its next vote. */
@@ -32,9 +33,13 @@ public enum ErrorCode {
     /** This node's keystore has no key for the instance. Register it here, or vote where it was registered. */
     NO_INSTANCE_KEY(-32006, "this node has no key for the instance; data.code says whether it is registered elsewhere"),
     /** The method signs with the node's keys or changes the node, and this caller may not run it; the message says what to do. */
-    UNSAFE_METHOD(-32007, "permission denied: the method uses the node's keys or changes the node, and requires operator access"),
+    UNSAFE_METHOD(
+            -32007,
+            "permission denied: the method uses the node's keys or changes the node, and requires operator access"),
     /** A ballot may not be revealed yet; {@code data.waitMillis} is the remaining time. */
-    TOO_EARLY(-32008, "the commit phase is still open, so a reveal would disclose the vote early; retry after data.waitMillis"),
+    TOO_EARLY(
+            -32008,
+            "the commit phase is still open, so a reveal would disclose the vote early; retry after data.waitMillis"),
     /** Subscriptions need a WebSocket. */
     NO_SOCKET(-32009, "subscriptions require a WebSocket"),
     /** This connection, or the node, has reached its maximum number of subscriptions. */

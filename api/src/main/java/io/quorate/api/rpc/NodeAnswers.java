@@ -17,7 +17,8 @@ public final class NodeAnswers {
     private NodeAnswers() {}
 
     public record Added(
-            @Doc("whether the peer was added; net.peers shows whether it is connected. False for this node" + " itself, for a known address, or if the limit is reached")
+            @Doc("whether the peer was added; net.peers shows whether it is connected. False for this node"
+                    + " itself, for a known address, or if the limit is reached")
             boolean added,
 
             @Doc("its peer id") PeerId id) {}

@@ -18,7 +18,8 @@ public final class Durations {
     public static Duration parse(String text) {
         Matcher matcher = FORMAT.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h");
+            throw new IllegalArgumentException(
+                    "is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

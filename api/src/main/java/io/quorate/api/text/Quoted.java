@@ -53,8 +53,8 @@ public final class Quoted {
         HexFormat hex = HexFormat.of();
         return bytes.length <= MAX_LENGTH
                 ? "0x" + hex.formatHex(bytes)
-                : "0x" + hex.formatHex(bytes, 0, MAX_LENGTH) + " and " + (bytes.length - MAX_LENGTH) + " more bytes (BLAKE3 "
-                        + Blake3.hash(bytes) + ")";
+                : "0x" + hex.formatHex(bytes, 0, MAX_LENGTH) + " and " + (bytes.length - MAX_LENGTH)
+                        + " more bytes (BLAKE3 " + Blake3.hash(bytes) + ")";
     }
 
     private static String quoted(String text, int limit) {

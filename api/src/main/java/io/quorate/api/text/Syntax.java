@@ -11,6 +11,8 @@ public final class Syntax {
     public static String problem(JsonProcessingException e) {
         String what = e.getOriginalMessage().lines().findFirst().orElse("syntax error");
         JsonLocation location = e.getLocation();
-        return location == null ? what : what + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
+        return location == null
+                ? what
+                : what + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
     }
 }

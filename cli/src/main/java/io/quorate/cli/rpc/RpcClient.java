@@ -136,7 +136,7 @@ public record RpcClient(RpcConnection connection) {
         return e.data("code").map(word -> word + ": ").orElse("")
                 + String.valueOf(e.getMessage())
                         .replace(
-                                "ask tx.wait",
+                                "check with tx.wait",
                                 "see quorate diagnose, and quorate tx "
                                         + e.data("txId").orElse("ID")
                                         + e.data("expiryMillis")

@@ -66,7 +66,8 @@ public record Arguments(ObjectNode values, Caller caller, CallBatch batch) {
         String shown = QuotedName.shown(name);
         String known = method.parameters().isEmpty()
                 ? "expected no parameters"
-                : "expected " + method.parameters().stream().map(Parameter::name).collect(Collectors.joining(", "));
+                : "expected "
+                        + method.parameters().stream().map(Parameter::name).collect(Collectors.joining(", "));
         return RpcError.of(ErrorCode.INVALID_PARAMS, method.name() + " has no parameter \"" + shown + "\": " + known)
                 .with("parameter", shown)
                 .asException();

@@ -87,7 +87,8 @@ public final class JsonRpc {
         }
         long begin = cpuNanos.getAsLong();
         AtomicBoolean first = new AtomicBoolean(true);
-        return () -> !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS / shedding.getAsInt();
+        return () ->
+                !first.getAndSet(false) && cpuNanos.getAsLong() - begin > REMOTE_BATCH_CPU_NANOS / shedding.getAsInt();
     }
 
     private static RpcError notExecuted(String reason) {
@@ -166,8 +167,7 @@ public final class JsonRpc {
         Optional<String> reserve(int bytes) {
             if (written.addAndGet(bytes) > maxBytes) {
                 exceeded = true;
-                return Optional.of(
-                        "the response exceeds " + maxBytes + " bytes: request less data");
+                return Optional.of("the response exceeds " + maxBytes + " bytes: request less data");
             }
             if (tryReserve.test(bytes)) {
                 return Optional.empty();

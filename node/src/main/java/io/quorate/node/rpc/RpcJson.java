@@ -54,8 +54,7 @@ public final class RpcJson {
                     .asException();
         } catch (IOException e) {
             // Invalid UTF-8.
-            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: not UTF-8")
-                    .asException();
+            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: not UTF-8").asException();
         }
         if (node == null || node.isMissingNode()) {
             throw RpcError.of(ErrorCode.PARSE_ERROR, "the body is empty").asException();

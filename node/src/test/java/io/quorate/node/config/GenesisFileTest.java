@@ -152,8 +152,8 @@ class GenesisFileTest {
                         "{ \"equivocationPenalty\" : 10001, \"agee\" : true, \"allotments\" : [ { \"accountKey\" : \""
                                 + alices + "\", \"stake\" : 0 } ] }"),
                 "staking.agee: unknown key; did you mean \"age\"?",
-                "staking.allotments[0].stake: is from 1 to 2305843009213693952",
-                "staking.equivocationPenalty: is from 0 to 10000");
+                "staking.allotments[0].stake: must be between 1 and 2305843009213693952",
+                "staking.equivocationPenalty: must be between 0 and 10000");
         refuses(
                 withStaking("{ \"allotments\" : [ { \"accountKey\" : \"" + account("x")
                         + "\", \"stake\" : 2305843009213693952 } ] }"),
@@ -223,7 +223,7 @@ class GenesisFileTest {
                         .replace("\"ed25519\"", "\"rot13\""),
                 "delta: \"1 fortnight\" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h",
                 "maxBlockBytes: must be at least 141312",
-                "scheme: there is no scheme \"rot13\"; there are ed25519, ml-dsa-65, falcon-1024-round3,"
+                "scheme: unknown scheme \"rot13\"; expected one of ed25519, ml-dsa-65, falcon-1024-round3,"
                         + " ed25519+ml-dsa-65, ed25519+falcon-1024-round3");
     }
 
@@ -254,7 +254,7 @@ class GenesisFileTest {
     @Test
     void theSumOfStakesIsLimited() {
         refuses(LOCAL.replace("\"stake\" : 100", "\"stake\" : " + (1L << 61)), "the total stake exceeds 2^61");
-        refuses(LOCAL.replaceFirst("\"stake\" : 100", "\"stake\" : 0"), "validators[0].stake: is from 1");
+        refuses(LOCAL.replaceFirst("\"stake\" : 100", "\"stake\" : 0"), "validators[0].stake: must be between 1");
     }
 
     @Test
@@ -264,7 +264,7 @@ class GenesisFileTest {
             refuses(LOCAL.replace("1048576", bytes), "maxBlockBytes: ");
         }
         for (String count : List.of("0", "65536")) {
-            refuses(LOCAL.replace("5000", count), "maxBlockTransactions: is from 1 to 65535");
+            refuses(LOCAL.replace("5000", count), "maxBlockTransactions: must be between 1 and 65535");
         }
     }
 

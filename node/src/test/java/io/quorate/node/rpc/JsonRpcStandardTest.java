@@ -80,7 +80,11 @@ class JsonRpcStandardTest {
     private static List<Parameter> numbers(boolean required, String... names) {
         return Stream.of(names)
                 .map(name -> new Parameter(
-                        name, new JsonSchema.IntegerRange(Long.MIN_VALUE, Long.MAX_VALUE), required, Optional.empty(), ""))
+                        name,
+                        new JsonSchema.IntegerRange(Long.MIN_VALUE, Long.MAX_VALUE),
+                        required,
+                        Optional.empty(),
+                        ""))
                 .toList();
     }
 

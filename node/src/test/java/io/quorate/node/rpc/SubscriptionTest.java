@@ -157,8 +157,7 @@ class SubscriptionTest {
             slow.resumeReading();
 
             assertThat(slow.awaitClose()).isEqualTo(1008);
-            assertThat(slow.closeReason())
-                    .isEqualTo("blocks were pruned: resubscribe from height " + blocks);
+            assertThat(slow.closeReason()).isEqualTo("blocks were pruned: resubscribe from height " + blocks);
         }
     }
 

@@ -173,7 +173,9 @@ final class DecisionMethods {
             value = "system.quorum.commit",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
             signed = true)
-    @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for" + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until" + " the commit deadline has passed.")
+    @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for"
+            + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
+            + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
@@ -234,7 +236,8 @@ final class DecisionMethods {
                 .thenApply(read -> read instanceof RpcAnswer.Failure<Changed> failure
                         ? new RpcAnswer.Failure<>(new RpcError(
                                 failure.error().code(),
-                                "the transaction succeeded in block " + done.height() + ", but the decision could not be read afterwards: call system.get_state",
+                                "the transaction succeeded in block " + done.height()
+                                        + ", but the decision could not be read afterwards: call system.get_state",
                                 written.errorData()))
                         : new RpcAnswer.Result<>(((RpcAnswer.Result<Changed>) read).value(), written.errorData()));
     }

@@ -30,7 +30,9 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
                         elsewhere
                                 ? "instance \"" + instance + "\" is registered, but its key is not on this node: vote"
                                         + " where it was registered, or sign the transaction yourself"
-                                : "instance \"" + instance + "\" is not registered: register it first (system.register, or quorate" + " register)")
+                                : "instance \"" + instance
+                                        + "\" is not registered: register it first (system.register, or quorate"
+                                        + " register)")
                 .with("code", (elsewhere ? QuorumFailures.NOT_INSTANCE_OWNER : QuorumFailures.NOT_REGISTERED).code())
                 .asException();
     }

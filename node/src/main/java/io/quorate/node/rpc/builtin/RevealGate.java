@@ -56,7 +56,9 @@ final class RevealGate {
         if (known.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
-                            "no decision " + Quoted.of(decision) + " in this node's final state, as of block " + node.consensus().head().height() + ": nothing was sent, because the commit phase may still be open")
+                            "no decision " + Quoted.of(decision) + " in this node's final state, as of block "
+                                    + node.consensus().head().height()
+                                    + ": nothing was sent, because the commit phase may still be open")
                     .with("code", QuorumFailures.NO_SUCH_DECISION.code())
                     .asException();
         }
@@ -66,7 +68,8 @@ final class RevealGate {
             long wait = secret.commits().millis() - now.millis();
             throw RpcError.of(
                             ErrorCode.TOO_EARLY,
-                            "the commit phase is open for another " + wait + " ms of block time: reveal when a block at or after the commit deadline is final")
+                            "the commit phase is open for another " + wait
+                                    + " ms of block time: reveal when a block at or after the commit deadline is final")
                     .with("waitMillis", wait)
                     .with("commitDeadlineMillis", secret.commits().millis())
                     .with("chainTimeMillis", now.millis())

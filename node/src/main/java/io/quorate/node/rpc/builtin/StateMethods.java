@@ -80,7 +80,8 @@ final class StateMethods {
     private static Instance instance(LedgerQueries queries, String id, Optional<DecisionView> decision)
             throws RpcException {
         InstanceView instance = queries.instance(id)
-                .orElseThrow(() -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
+                .orElseThrow(
+                        () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
         return new Instance(
                 instance.id(),
                 instance.publicKey(),

@@ -59,7 +59,10 @@ final class VoteMethods {
             String value,
 
             @Doc("size of an open electorate")
-            @Values(min = 1, max = Rules.MAX_TOTAL, fallback = "that of the existing decision, otherwise " + Rules.DEFAULT_TOTAL)
+            @Values(
+                    min = 1,
+                    max = Rules.MAX_TOTAL,
+                    fallback = "that of the existing decision, otherwise " + Rules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances) {}
 
     @RpcFunction(
@@ -75,7 +78,8 @@ final class VoteMethods {
     }
 
     @RpcFunction(value = "system.batch.process", unsafe = true)
-    @Doc("Casts several votes at the same time, in one block where they fit; each succeeds or fails" + " independently.")
+    @Doc("Casts several votes at the same time, in one block where they fit; each succeeds or fails"
+            + " independently.")
     CompletableFuture<RpcAnswer<BatchResult>> batch(
             @Doc("1 to " + MAX_VOTES + " votes, each as the parameters of system.quorum.vote")
                     @Values(min = 1, max = MAX_VOTES)

@@ -141,7 +141,11 @@ public final class Feed implements AutoCloseable {
     Optional<SlotPool.Slot> reserve(Subscriber subscriber) {
         Optional<SlotPool.Slot> slot = slots.take(
                 subscriber.from(),
-                () -> subscriber.peer().close(TRY_AGAIN_LATER, "subscription limit reached: evicted as the client with the most subscriptions"));
+                () -> subscriber
+                        .peer()
+                        .close(
+                                TRY_AGAIN_LATER,
+                                "subscription limit reached: evicted as the client with the most subscriptions"));
         slot.ifPresent(reserved -> {
             reserved.use(true);
             subscribers.add(subscriber);
@@ -222,7 +226,8 @@ public final class Feed implements AutoCloseable {
                     .peer()
                     .close(
                             POLICY_VIOLATION,
-                            "blocks were pruned: resubscribe from height " + node.blocks().oldest());
+                            "blocks were pruned: resubscribe from height "
+                                    + node.blocks().oldest());
             return false;
         }
         for (byte[] notification : subscription.remaining(block.get())) {

@@ -39,7 +39,9 @@ public final class SubscriptionMethods {
     @RpcFunction(
             value = "subscribe",
             errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS})
-    @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe" + " from the last height received.")
+    @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
+            + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe"
+            + " from the last height received.")
     CompletableFuture<RpcAnswer<Subscribed>> subscribe(
             @Doc("the kind of notifications")
                     @Values(oneOf = {"blocks", "finality", "decisions", "evidence", "transactions", "events", "calls"})
@@ -65,7 +67,8 @@ public final class SubscriptionMethods {
                     "fromHeight", "must be at least " + feed.oldest() + ": older blocks were pruned on this node");
         }
         SlotPool.Slot slot = feed.reserve(subscriber)
-                .orElseThrow(() -> tooMany("the node's subscription limit of " + feed.limits().total() + " is reached"));
+                .orElseThrow(() -> tooMany(
+                        "the node's subscription limit of " + feed.limits().total() + " is reached"));
         Optional<Subscription> added = message.add(selected, from, slot);
         if (added.isEmpty()) {
             feed.release(subscriber, slot);
@@ -91,13 +94,17 @@ public final class SubscriptionMethods {
             throws RpcException {
         if (sender.isPresent() != label.equals("transactions")) {
             throw Arguments.invalid(
-                    "sender", sender.isPresent() ? "is only valid for the topic transactions" : "is required for the topic transactions");
+                    "sender",
+                    sender.isPresent()
+                            ? "is only valid for the topic transactions"
+                            : "is required for the topic transactions");
         }
         if (decision.isPresent() && !label.equals("decisions")) {
             throw Arguments.invalid("decision", "is only valid for the topic decisions");
         }
         if (module.isPresent() != (label.equals("events") || label.equals("calls"))) {
-            throw Arguments.invalid("module", module.isPresent() ? "is only valid for the topics events and calls" : "is required");
+            throw Arguments.invalid(
+                    "module", module.isPresent() ? "is only valid for the topics events and calls" : "is required");
         }
         if (module.isPresent()) {
             ModuleSchema<?, ?, ?, ?> schema =
@@ -126,7 +133,8 @@ public final class SubscriptionMethods {
         if (arguments.caller() instanceof Subscriber.Message message) {
             return message;
         }
-        throw RpcError.of(ErrorCode.NO_SOCKET, "subscriptions require a WebSocket: connect to ws:// at the same address")
+        throw RpcError.of(
+                        ErrorCode.NO_SOCKET, "subscriptions require a WebSocket: connect to ws:// at the same address")
                 .asException();
     }
 }

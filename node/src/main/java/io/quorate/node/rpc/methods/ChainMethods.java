@@ -78,7 +78,8 @@ final class ChainMethods {
 
     private Block requested(Optional<Height> height, Optional<BlockId> id) throws RpcException {
         if (height.isPresent() == id.isPresent()) {
-            throw Arguments.invalid(id.isPresent() ? "id" : "height", "is invalid: specify exactly one of \"height\" and \"id\"");
+            throw Arguments.invalid(
+                    id.isPresent() ? "id" : "height", "is invalid: specify exactly one of \"height\" and \"id\"");
         }
         if (id.isEmpty()) {
             return orNotFound(height.orElseThrow(), node.blocks()::block);

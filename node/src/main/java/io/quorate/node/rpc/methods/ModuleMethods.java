@@ -56,7 +56,8 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
         ModuleSchema<?, ?, ?, ?> schema = Arguments.valid("module", () -> ModuleNames.require(schemas, module));
         Operation operation = Arguments.valid("call", () -> Operation.of(module, ProtoJson.parse(schema.call(), call)));
         if (operation.call().getSerializedSize() > Transaction.MAX_BYTES) {
-            throw Arguments.invalid("call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
+            throw Arguments.invalid(
+                    "call", "exceeds the transaction size limit of " + Transaction.MAX_BYTES + " bytes");
         }
         return calls.sendUnchecked(
                 account,

@@ -39,8 +39,8 @@ final class PeerMethods {
                     String address)
             throws RpcException {
         Multiaddr parsed = Arguments.valid("address", () -> Multiaddr.parse(address));
-        PeerId peer = parsed.peer()
-                .orElseThrow(() -> Arguments.invalid("address", "has no peer id: append /p2p/PEER_ID"));
+        PeerId peer =
+                parsed.peer().orElseThrow(() -> Arguments.invalid("address", "has no peer id: append /p2p/PEER_ID"));
         return node.addPeer(parsed)
                 .thenApplyAsync(added -> new RpcAnswer.Result<>(new Added(added, peer)), workers::finish);
     }

@@ -66,7 +66,8 @@ final class QuorumMethods {
     }
 
     @RpcFunction("consensus.health")
-    @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are" + " disconnected, are not voting or have clock skew.")
+    @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are"
+            + " disconnected, are not voting or have clock skew.")
     Health health() {
         ReplicaSnapshot snapshot = node.consensus();
         ValidatorSet set = snapshot.epoch().set();

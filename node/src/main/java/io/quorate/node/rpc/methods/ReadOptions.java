@@ -10,8 +10,8 @@ public record ReadOptions(
         @Values(min = 0, fallback = "0")
         Height minHeight,
 
-        @Doc(
-                "bounded: rejected if the node knows it is stale; stale: the node's current state," + " however old; linearizable: includes every write that was acknowledged before the call")
+        @Doc("bounded: rejected if the node knows it is stale; stale: the node's current state,"
+                + " however old; linearizable: includes every write that was acknowledged before the call")
         @Values(
                 oneOf = {BOUNDED, STALE, LINEARIZABLE},
                 fallback = BOUNDED)

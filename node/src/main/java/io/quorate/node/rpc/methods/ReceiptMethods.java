@@ -57,13 +57,16 @@ final class ReceiptMethods {
     @RpcFunction(
             value = "chain.receipt",
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
-    @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the" + " absence of a decision or key, the result of a final transaction or, given its expiry, that a" + " transaction never executed. Specify exactly one of decision, key and tx.")
+    @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
+            + " absence of a decision or key, the result of a final transaction or, given its expiry, that a"
+            + " transaction never executed. Specify exactly one of decision, key and tx.")
     CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
             @Doc("the key, of the key-value store or of a table") @Values(max = Table.MAX_KEY_BYTES)
                     Optional<String> key,
             @Doc("the transaction's id") Optional<TransactionId> tx,
-            @Doc("the transaction's expiry, to prove that it never executed; the proof is available from one" + " or two minutes after the expiry until ten minutes after it")
+            @Doc("the transaction's expiry, to prove that it never executed; the proof is available from one"
+                            + " or two minutes after the expiry until ten minutes after it")
                     @Values(min = 0)
                     Optional<BlockTime> expiryMillis,
             @Doc("height of a block that the verifier trusts, to start there instead of at genesis") @Values(min = 1)
@@ -118,9 +121,7 @@ final class ReceiptMethods {
     }
 
     private static RpcException busy() {
-        return RpcError.of(
-                        ErrorCode.OVERLOADED,
-                        "too many concurrent receipt requests: retry shortly")
+        return RpcError.of(ErrorCode.OVERLOADED, "too many concurrent receipt requests: retry shortly")
                 .asException();
     }
 
@@ -137,7 +138,9 @@ final class ReceiptMethods {
         if (found.isEmpty()) {
             throw RpcError.of(
                             ErrorCode.NOT_FOUND,
-                            "transaction " + id + " not found in the blocks from height " + node.blocks().oldest() + ". To prove that it never executed, also specify its expiry")
+                            "transaction " + id + " not found in the blocks from height "
+                                    + node.blocks().oldest()
+                                    + ". To prove that it never executed, also specify its expiry")
                     .with("txId", id.toString())
                     .asException();
         }
@@ -174,10 +177,12 @@ final class ReceiptMethods {
         String message = "transaction " + id + " was executed, but its block was pruned on this node";
         if (why instanceof Absence.TooEarly) {
             code = "TOO_EARLY";
-            message = "transaction " + id + " may still execute, or expired less than two minutes ago in block time: retry later";
+            message = "transaction " + id
+                    + " may still execute, or expired less than two minutes ago in block time: retry later";
         } else if (why instanceof Absence.TooLate) {
             code = "TOO_LATE";
-            message = "too late to prove that transaction " + id + " never executed: the proof is only available until ten minutes after its expiry";
+            message = "too late to prove that transaction " + id
+                    + " never executed: the proof is only available until ten minutes after its expiry";
         }
         return RpcError.of(ErrorCode.NOT_FOUND, message)
                 .with("code", code)
@@ -192,8 +197,7 @@ final class ReceiptMethods {
     private StateKey key(String kind, String name) throws RpcException {
         return Arguments.valid(
                 kind.equals(LedgerEntries.DECISION) ? kind : LedgerEntries.KEY,
-                () -> entries.key(kind, name)
-                        .orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
+                () -> entries.key(kind, name).orElseThrow(() -> new IllegalArgumentException("too long or malformed")));
     }
 
     private Receipt build(Height height, Receipt.Claim claim, Optional<Height> from) throws RpcException {

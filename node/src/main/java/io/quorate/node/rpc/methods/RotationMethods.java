@@ -32,14 +32,16 @@ final class RotationMethods {
     }
 
     @RpcFunction(value = "node.rotateKey", signed = true)
-    @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and" + " stores the new key.")
+    @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and"
+            + " stores the new key.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {
         ValidatorAccount.Keys keys = new ChainQueries(node.blocks().state())
                 .validator(account.publicKey().address())
                 .flatMap(ValidatorAccount::keys)
                 .orElseThrow(() -> refused(StakingFailures.NOT_A_VALIDATOR, "this node's account is not a validator"));
         if (keys.next().isPresent()) {
-            throw refused(StakingFailures.ROTATION_PENDING, "a key rotation is already pending until the end of the epoch");
+            throw refused(
+                    StakingFailures.ROTATION_PENDING, "a key rotation is already pending until the end of the epoch");
         }
         Signer old = node.votingKeys().held().stream()
                 .filter(key -> key.publicKey().equals(keys.current()))
@@ -50,8 +52,8 @@ final class RotationMethods {
         // Stored and held before the chain learns of it, so that no vote is missed.
         Signer next = node.votingKeys()
                 .next()
-                .orElseThrow(
-                        () -> refused(StakingFailures.INVALID_KEY, "development keys are public and cannot be rotated"));
+                .orElseThrow(() ->
+                        refused(StakingFailures.INVALID_KEY, "development keys are public and cannot be rotated"));
         byte[] statement =
                 KeyProofs.rotation(node.genesis().chain(), account.publicKey(), old.publicKey(), next.publicKey());
         return calls.send(

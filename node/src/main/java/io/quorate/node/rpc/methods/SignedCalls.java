@@ -30,8 +30,7 @@ import java.util.function.Function;
  * operations of one call are admitted by the {@link CircuitBreaker} and submitted together.
  */
 public final class SignedCalls {
-    public static final String OPEN_CIRCUIT =
-            "circuit breaker open: recent calls were not finalized. Retry in 30 s";
+    public static final String OPEN_CIRCUIT = "circuit breaker open: recent calls were not finalized. Retry in 30 s";
 
     /** Refusals caused by the client. All others count as failures of the node. */
     private static final Set<String> CLIENT_FAULTS = Set.of(Chain.ALREADY_KNOWN, Admission.Refused.SENDER_SHARE);

@@ -104,7 +104,8 @@ public final class StateReads {
             // Stale reads are expected under quorate inspect.
             this.allowsStale = options.allowsStale() || node.progress() == Progress.STOPPED;
             this.needsBarrier = options.isLinearizable();
-            long peerHeight = allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
+            long peerHeight =
+                    allowsStale ? 0 : node.consensus().credibleTarget().orElse(0L);
             this.minHeight = new Height(Math.max(options.minHeight().number(), peerHeight));
             var unused = answer.whenComplete((done, failure) -> release());
         }
@@ -239,7 +240,9 @@ public final class StateReads {
     private static RpcError outdated(BlockHeader head) {
         return RpcError.of(
                 ErrorCode.STALE,
-                "this node is stale: its newest final block, " + head.height() + ", is from " + Instant.ofEpochMilli(head.time().millis()) + "; try another node, or read with consistency \"stale\"");
+                "this node is stale: its newest final block, " + head.height() + ", is from "
+                        + Instant.ofEpochMilli(head.time().millis())
+                        + "; try another node, or read with consistency \"stale\"");
     }
 
     static RpcError stale(String reason) {

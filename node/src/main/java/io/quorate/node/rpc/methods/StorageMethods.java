@@ -41,7 +41,9 @@ final class StorageMethods {
     }
 
     @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
-    @Doc("Prunes old blocks from this node's disk, with their transactions and results. The state stays, and" + " so does each epoch's last block, so that receipts of the current state still verify from genesis." + " Call it again while more is true.")
+    @Doc("Prunes old blocks from this node's disk, with their transactions and results. The state stays, and"
+            + " so does each epoch's last block, so that receipts of the current state still verify from genesis."
+            + " Call it again while more is true.")
     CompletableFuture<RpcAnswer<Pruned>> prune(
             @Doc("how many of the newest blocks to keep, at least " + MIN_KEPT) @Values(min = MIN_KEPT) long keep) {
         return answer(node.removeOld(keep), StorageMethods::prunedOf);

@@ -26,7 +26,8 @@ final class TransactionLookup {
     private static final int MAX_CACHED_EXPIRIES = 16_384;
 
     private final NodeService node;
-    private final Map<TransactionId, BlockTime> expiries = Collections.synchronizedMap(BoundedMap.ofNewest(MAX_CACHED_EXPIRIES));
+    private final Map<TransactionId, BlockTime> expiries =
+            Collections.synchronizedMap(BoundedMap.ofNewest(MAX_CACHED_EXPIRIES));
     private final Semaphore scanPermit;
 
     record Finding(TransactionStatus status, String reason) {}
@@ -62,7 +63,8 @@ final class TransactionLookup {
         if (expiry.isEmpty()) {
             return new Finding(
                     TransactionStatus.UNKNOWN,
-                    "not found in the blocks from height " + node.blocks().oldest() + ", and its expiry is unknown: specify the expiry for a more precise status");
+                    "not found in the blocks from height " + node.blocks().oldest()
+                            + ", and its expiry is unknown: specify the expiry for a more precise status");
         }
         if (!now.isAfter(expiry.get())) {
             return pending(expiry.get());
@@ -74,7 +76,8 @@ final class TransactionLookup {
             if (!TransactionWindow.covers(state, expiry.get())) {
                 return new Finding(
                         TransactionStatus.UNKNOWN,
-                        "it has expired, but may have executed in a block that this node does not have:" + " query an archive node");
+                        "it has expired, but may have executed in a block that this node does not have:"
+                                + " query an archive node");
             }
         }
         return new Finding(TransactionStatus.EXPIRED, "it expired without being executed");

@@ -68,8 +68,8 @@ final class TransactionMethods {
     @RpcFunction(
             value = "tx.submit",
             errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE})
-    @Doc(
-            "Submits a signed transaction and returns its status: immediately or, with waitMillis, after" + " execution or the timeout. Idempotent.")
+    @Doc("Submits a signed transaction and returns its status: immediately or, with waitMillis, after"
+            + " execution or the timeout. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(
             @Doc("the whole transaction's bytes, signature included") Bytes transaction,
             @Doc("how long to wait until it is final, at most " + MAX_WAIT_MILLIS)
@@ -185,7 +185,8 @@ final class TransactionMethods {
     static RpcError timedOut(TransactionId id, Duration limit) {
         return RpcError.of(
                         ErrorCode.NOT_FINAL_IN_TIME,
-                        "not finalized within " + limit.toMillis() + " ms; the transaction may still execute: check with tx.wait")
+                        "not finalized within " + limit.toMillis()
+                                + " ms; the transaction may still execute: check with tx.wait")
                 .with("txId", id.toString());
     }
 

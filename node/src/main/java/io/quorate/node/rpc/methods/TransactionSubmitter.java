@@ -144,7 +144,8 @@ final class TransactionSubmitter {
         if (node.isDiskLow() && !from.equals(Origin.LOOPBACK)) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "this node's disk is nearly full, so it rejects transactions from remote" + " clients: use another node, and notify the operator")
+                            "this node's disk is nearly full, so it rejects transactions from remote"
+                                    + " clients: use another node, and notify the operator")
                     .asException();
         }
         ReplicaSnapshot now = node.consensus();
@@ -155,7 +156,8 @@ final class TransactionSubmitter {
                 now.epoch().set())) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "rate limit exceeded for remote transactions on a node without" + " --rpc-token-file: retry in a few seconds")
+                            "rate limit exceeded for remote transactions on a node without"
+                                    + " --rpc-token-file: retry in a few seconds")
                     .asException();
         }
     }
@@ -175,7 +177,8 @@ final class TransactionSubmitter {
      * transaction that is finalized soon is then delivered with its block, so the single completion thread does no disk
      * reads.
      */
-    CompletableFuture<Completion> relay(Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
+    CompletableFuture<Completion> relay(
+            Origin from, Transaction transaction, TransactionBatch batch, Duration timeout) {
         CompletableFuture<Completion> completion = new CompletableFuture<>();
         CompletableFuture<Completion> waited = timeout.isZero()
                 ? CompletableFuture.completedFuture(new Completion.TimedOut())
@@ -233,7 +236,8 @@ final class TransactionSubmitter {
         }
         // A transaction that is final already completes the call here, even if the timeout is 0.
         var unused = whenFinal.thenAccept(done -> completion.complete(new Completion.Final(done)));
-        return completion.completeOnTimeout(new Completion.TimedOut(), timeout.toNanos(), TimeUnit.NANOSECONDS)
+        return completion
+                .completeOnTimeout(new Completion.TimedOut(), timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((outcome, fault) -> {
                     whenFinal.cancel(false);
                     release.run();

@@ -50,8 +50,8 @@ final class AccessPolicy {
                     "Host header not allowed: use localhost, or allow the name with --rpc-hosts"));
         }
         if (isCrossOrigin(head.headers()) && allowedOrigin(head.headers()).isEmpty()) {
-            return Optional.of(HttpAnswer.text(
-                    HttpResponseStatus.FORBIDDEN, "origin not allowed: allow it with --rpc-origins"));
+            return Optional.of(
+                    HttpAnswer.text(HttpResponseStatus.FORBIDDEN, "origin not allowed: allow it with --rpc-origins"));
         }
         if (needsToken
                 && access.token().isPresent()
@@ -73,16 +73,17 @@ final class AccessPolicy {
         boolean isLocal =
                 head.local().isLoopbackAddress() && !isForwarded(head.headers()) && !isCrossOrigin(head.headers());
         if (!access.unsafe() && !isLocal) {
-            return Optional.of(
-                    "call it from the node's own machine, not through a proxy or a cross-origin page, or" + " start the node with --rpc-methods unsafe");
+            return Optional.of("call it from the node's own machine, not through a proxy or a cross-origin page, or"
+                    + " start the node with --rpc-methods unsafe");
         }
         if (access.operator().isPresent() && !hasToken(head, access.operator().get())) {
             if (head.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
-                return Optional.of(
-                        "invalid token, possibly from before a restart or from another node on this" + " port: pass --rpc-token-file BASE_PATH/rpc-token");
+                return Optional.of("invalid token, possibly from before a restart or from another node on this"
+                        + " port: pass --rpc-token-file BASE_PATH/rpc-token");
             }
-            return Optional.of(
-                    "authenticate with the bearer token in BASE_PATH/rpc-token. Commands find it" + " automatically when run by the node's user on its machine; otherwise pass" + " --rpc-token-file");
+            return Optional.of("authenticate with the bearer token in BASE_PATH/rpc-token. Commands find it"
+                    + " automatically when run by the node's user on its machine; otherwise pass"
+                    + " --rpc-token-file");
         }
         boolean authenticated = access.token().isPresent() || access.operator().isPresent();
         return access.unsafe() || authenticated || HostNames.isOwn(head)

@@ -144,8 +144,7 @@ public final class RpcServer implements AutoCloseable {
 
     /** The response to a body that was not run because the workers' queue is full. */
     static CompletableFuture<Optional<byte[]>> busy(JsonRpc rpc, byte[] body) {
-        RpcError error =
-                RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
+        RpcError error = RpcError.of(ErrorCode.OVERLOADED, "the node is overloaded: retry later");
         // Rejections are not throttled, so they must be cheap: a batch of 200 bytes would get 100 errors.
         return body.length <= SMALL_BODY_BYTES && body.length > 0 && body[0] == '{'
                 ? rpc.refuse(body, error)
@@ -220,9 +219,9 @@ public final class RpcServer implements AutoCloseable {
             }
             if (!allowedMethods.contains(head.method())) {
                 String names = allowedMethods.stream().map(HttpMethod::name).collect(Collectors.joining(", "));
-                return Optional.of(HttpAnswer.text(
-                                HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " allows only " + names)
-                        .with("Allow", names));
+                return Optional.of(
+                        HttpAnswer.text(HttpResponseStatus.METHOD_NOT_ALLOWED, head.path() + " allows only " + names)
+                                .with("Allow", names));
             }
             if (allowedMethods.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
                 return Optional.empty(); // a load balancer sends any Host, or none

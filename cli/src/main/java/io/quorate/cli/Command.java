@@ -82,8 +82,8 @@ enum Command {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the command makes and checks so few signatures that loading a native library would take longer. */
-    boolean signsLittle() {
+    /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
+    boolean usesFewSignatures() {
         return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }

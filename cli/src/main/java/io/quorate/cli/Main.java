@@ -36,20 +36,20 @@ public final class Main {
 
     private Main() {}
 
-    /** Runs the command line, and ends the process with its exit status. */
+    /** Runs the command line, and exits with its exit status. */
     public static void main(String[] args) {
         if (isNode(args)) {
-            // First of all, for a stop during the start. By itself Java would end with 143 or 130.
+            // Installed first, to handle a stop during startup. By default the JVM would exit with 143 or 130.
             Runnable stop = () -> System.exit(0);
             Signals.on("TERM", stop);
             Signals.on("INT", stop);
         } else {
             warmUp(args);
-            if (Command.byId(args[0]).filter(Command::signsLittle).isPresent()) {
+            if (Command.byId(args[0]).filter(Command::usesFewSignatures).isPresent()) {
                 CorrettoProvider.disable();
             }
         }
-        adoptHome();
+        setHomeFromEnvironment();
         Terminal terminal = Terminal.system();
         List<String> words = Arrays.asList(args);
         try {
@@ -58,7 +58,7 @@ public final class Main {
             System.exit(failed(e, words, terminal));
         }
         int status = run(args, terminal, Daemon::run);
-        endHttpClients();
+        stopHttpClients();
         System.exit(status);
     }
 
@@ -67,29 +67,29 @@ public final class Main {
     }
 
     /**
-     * Does slow first steps of libraries on another core, while picocli reads the command line. Bouncy Castle asks for the
-     * first logger, which searches all jars. Jackson loads the data of locales.
+     * Initializes slow libraries on another core while picocli parses the command line: Bouncy Castle's first logger
+     * scans all jars, and Jackson loads locale data.
      */
     private static void warmUp(String[] args) {
         List<String> words = List.of(args);
-        boolean aboutKeys = args[0].equals("key");
+        boolean isKeyCommand = args[0].equals("key");
         Thread thread = new Thread(
                 () -> {
-                    if (aboutKeys || words.contains("--key")) {
+                    if (isKeyCommand || words.contains("--key")) {
                         var unused = System.getLogger(Main.class.getName());
                     }
-                    if (!aboutKeys || words.contains("--json")) {
+                    if (!isKeyCommand || words.contains("--json")) {
                         var unused = RpcConnection.parameters();
                     }
                 },
                 "warm-up");
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((ended, failure) -> {}); // a command that needs the same reports it
+        thread.setUncaughtExceptionHandler((ended, failure) -> {}); // the command reports it if it needs the library
         thread.start();
     }
 
-    /** Java 17 ignores HOME, and calls the home "?" if /etc/passwd lacks the user, as in many containers. */
-    private static void adoptHome() {
+    /** Java 17 ignores HOME, and sets user.home to "?" if /etc/passwd lacks the user, as in many containers. */
+    private static void setHomeFromEnvironment() {
         String home = System.getenv("HOME");
         if ("?".equals(System.getProperty("user.home")) && home != null) {
             System.setProperty("user.home", home);
@@ -100,7 +100,7 @@ public final class Main {
      * At its exit Java waits 0.3 s for threads in native code, and an HTTP client always has one. Java 17 cannot close
      * such a client, but its thread ends when it is interrupted.
      */
-    private static void endHttpClients() {
+    private static void stopHttpClients() {
         Thread[] threads = new Thread[Thread.activeCount()];
         for (Thread thread : Arrays.copyOf(threads, Thread.enumerate(threads))) {
             if (thread.getName().endsWith("-SelectorManager")) {
@@ -129,7 +129,7 @@ public final class Main {
             Thread.currentThread().interrupt();
             message = "interrupted";
         } else if (!expected) {
-            message = oneLine(UnexpectedFailure.explain(failure)) + (verbose ? "" : " (-v shows where)");
+            message = oneLine(UnexpectedFailure.explain(failure)) + (verbose ? "" : " (use -v for a stack trace)");
         }
         terminal.err().println("quorate: " + message);
         if (verbose) {
@@ -146,8 +146,7 @@ public final class Main {
         boolean named = !first.isEmpty() && !first.startsWith("-");
         Command command = named
                 ? Command.byId(first)
-                        .orElseThrow(() -> OperatorException.usage("there is no command \"" + first + "\"; "
-                                + Nearest.hint(first, Command.ids()) + " See quorate --help"))
+                        .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; " + Nearest.hint(first, Command.ids()) + " See quorate --help"))
                 : Command.NODE;
         CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "");
         line.setParameterExceptionHandler((e, arguments) ->
@@ -189,7 +188,7 @@ public final class Main {
                         .build())
                 .addOption(OptionSpec.builder("-v", "--verbose")
                         .type(boolean.class)
-                        .description("Show where a failure came from.")
+                        .description("Print a stack trace on failure.")
                         .build());
         line.getSubcommands().values().forEach(Main::addCommonOptions);
     }
@@ -207,10 +206,10 @@ public final class Main {
             commandLine(about.get(), context).usage(terminal.out());
             return 0;
         }
-        terminal.print("Usage: quorate [COMMAND] [OPTIONS]      (no command means node)");
+        terminal.print("Usage: quorate [COMMAND] [OPTIONS]      (default command: node)");
         terminal.print("");
-        terminal.print("Quorate is a validator node: validators that do not trust each other decide together,");
-        terminal.print("and a decision is final in a fraction of a second.");
+        terminal.print("Quorate is a Byzantine fault-tolerant validator node: validators that do not trust each other");
+        terminal.print("agree on decisions with sub-second finality.");
         terminal.print("");
         for (Command command : Command.values()) {
             String[] header = commandLine(command, context)
@@ -221,9 +220,9 @@ public final class Main {
         }
         terminal.print("");
         terminal.print("Examples:");
-        terminal.print("  quorate devnet                        three validators on this machine, and a demonstration");
-        terminal.print("  quorate --chain dev --tmp             one validator alone, nothing kept");
-        terminal.print("  quorate COMMAND --help                everything about a command");
+        terminal.print("  quorate devnet                        run three local validators and a demonstration");
+        terminal.print("  quorate --chain dev --tmp             run a single validator with temporary storage");
+        terminal.print("  quorate COMMAND --help                show help for a command");
         return 0;
     }
 
@@ -231,8 +230,8 @@ public final class Main {
     private static String problem(ParameterException e, List<String> arguments) {
         CommandLine line = e.getCommandLine();
         String name = line.getCommandName();
-        for (CommandLine above = line.getParent(); above != null; above = above.getParent()) {
-            name = above.getCommandName() + " " + name;
+        for (CommandLine parent = line.getParent(); parent != null; parent = parent.getParent()) {
+            name = parent.getCommandName() + " " + name;
         }
         name = name.replaceFirst("^quorate ", "");
         String see = " (see quorate " + name + " --help)";
@@ -242,11 +241,11 @@ public final class Main {
             if (word.startsWith("-")) {
                 return name + ": " + unknownOption(word, options(line)) + see;
             }
-            List<String> below = List.copyOf(line.getSubcommands().keySet());
+            List<String> subcommands = List.copyOf(line.getSubcommands().keySet());
             return name + ": "
-                    + (below.isEmpty()
-                            ? "nothing belongs where \"" + word + "\" stands"
-                            : "there is no \"" + word + "\"; " + Nearest.hint(word, below))
+                    + (subcommands.isEmpty()
+                            ? "unexpected argument \"" + word + "\""
+                            : "unknown subcommand \"" + word + "\"; " + Nearest.hint(word, subcommands))
                     + see;
         }
         if (e instanceof MissingParameterException) {

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains failures that no command has foreseen, above all the errors of the Java virtual machine. */
+/** Explains unexpected failures, mainly JVM errors. */
 final class UnexpectedFailure {
     private static final int MAX_CAUSES = 16;
 
@@ -24,20 +24,17 @@ final class UnexpectedFailure {
         if (cause instanceof OutOfMemoryError) {
             return Optional.of(
                     message.contains("native thread")
-                            ? "the system gives no more threads: raise ulimit -u, TasksMax, or the container's limits for processes and memory"
-                            : "Java is out of memory (" + message
-                                    + "): give it more, as with QUORATE_JAVA_OPTS=-Xmx2g");
+                            ? "cannot create a thread: raise ulimit -u, TasksMax, or the container's" + " limits for processes and memory"
+                            : "Java is out of memory (" + message + "): increase the heap, for example with QUORATE_JAVA_OPTS=-Xmx2g");
         }
         if (cause instanceof UnsatisfiedLinkError) {
-            return Optional.of("a native library does not load (" + message
-                    + "): name a writable directory without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+            return Optional.of("cannot load a native library (" + message + "): set a writable directory without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR");
         }
         if (cause instanceof ExceptionInInitializerError) {
             return Optional.of("failed unexpectedly: " + Objects.requireNonNullElse(cause.getCause(), cause));
         }
         if (cause instanceof LinkageError) {
-            return Optional.of("a part of the program is missing or of another version (" + cause
-                    + "): install Quorate again, with a complete Java 17 or newer");
+            return Optional.of("a class is missing or incompatible (" + cause + "): reinstall Quorate, and use a full Java 17 runtime or newer");
         }
         return Optional.empty();
     }

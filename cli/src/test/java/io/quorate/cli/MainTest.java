@@ -40,30 +40,30 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        nod                                | there is no command "nod"; did you mean "node"? See quorate --help
+        nod                                | unknown command "nod"; did you mean "node"? See quorate --help
         --prot 3                           | node: unknown option --prot; did you mean --port? (see quorate node --help)
-        node extra                         | node: nothing belongs where "extra" stands (see quorate node --help)
-        --alice --bob                      | --alice and --bob contradict each other: a node is one of them
+        node extra                         | node: unexpected argument "extra" (see quorate node --help)
+        --alice --bob                      | --alice and --bob are mutually exclusive
         --tmp --base-path /x               | --base-path and --tmp contradict each other: give one of them
         --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
         vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)
         validator join --bob                   | validator join: missing required option: '--name=NAME' (see quorate validator join --help)
-        key inspct                         | key: there is no "inspct"; did you mean "inspect"? (see quorate key --help)
-        key inspect                        | key inspect: give either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
+        key inspct                         | key: unknown subcommand "inspct"; did you mean "inspect"? (see quorate key --help)
+        key inspect                        | key inspect: specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
         genesis show locl                  | there is no chain "locl"; did you mean "local"? (or give the path of a genesis file)
-        genesis new                        | genesis new: a chain needs validators: give --validator, or --development N
+        genesis new                        | genesis new: no validators specified: pass --validator or --development N
         bench --duration soon              | --duration: "soon" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h
-        status --rpc nowhere               | --rpc nowhere: write it like http://127.0.0.1:9944
-        receipt                            | receipt: give exactly one of --decision, --key, --tx
-        receipt --key a --tx b             | receipt: give exactly one of --decision, --key, --tx
-        receipt --tx 12                    | --tx 12: an id has 64 hexadecimal digits
-        receipt --key a --protobuf         | --protobuf: give --out FILE too, it is not for terminals
-        verify no-such-file --chain dev    | there is no file no-such-file
+        status --rpc nowhere               | --rpc nowhere: expected a URL such as http://127.0.0.1:9944
+        receipt                            | receipt: specify exactly one of --decision, --key, --tx
+        receipt --key a --tx b             | receipt: specify exactly one of --decision, --key, --tx
+        receipt --tx 12                    | --tx 12: expected 64 hexadecimal digits
+        receipt --key a --protobuf         | --protobuf requires --out FILE: the output is binary
+        verify no-such-file --chain dev    | no such file: no-such-file
         verify x --chain dev --trusted 5   | --trusted 5: a pinned block is HEIGHT:ID, a number and 64 hexadecimal digits
-        kv put a b --chain dev             | --trusted, --chain and --passphrase-file go with --key FILE
-        kv put a b --key none.json         | --key none.json: there is no such key file (they end in .json)
-        devnet --validators 0              | --validators 0: give a number from 1 to 50
+        kv put a b --chain dev             | --trusted, --chain and --passphrase-file require --key FILE
+        kv put a b --key none.json         | --key none.json: no such key file (the name must end in .json)
+        devnet --validators 0              | --validators 0: must be between 1 and 50
         """)
     void aWrongOptionIsReportedInOneLineWithTheFix(String line, String message) {
         CommandResult commandResult = run(line.split(" "));
@@ -141,7 +141,7 @@ class MainTest {
         assertThat(commandResult.status()).isEqualTo(1);
         assertThat(commandResult.err())
                 .isEqualTo("quorate: failed unexpectedly: java.lang.IllegalStateException: a rule was broken"
-                        + " (-v shows where)" + System.lineSeparator());
+                        + " (use -v for a stack trace)" + System.lineSeparator());
     }
 
     @Test
@@ -221,7 +221,7 @@ class MainTest {
         assertThat(shown.out())
                 .contains("six (for development)")
                 .contains("ferdie")
-                .contains("a quorum is 400");
+                .contains("quorum 400");
     }
 
     @Test
@@ -230,7 +230,7 @@ class MainTest {
 
         assertThat(commandResult.status()).isEqualTo(1);
         assertThat(commandResult.err())
-                .isEqualTo("quorate: no node answers at http://127.0.0.1:1: start the node, or say where it runs"
+                .isEqualTo("quorate: cannot connect to http://127.0.0.1:1: start the node, or specify its address"
                         + " with --rpc URL" + System.lineSeparator());
     }
 
@@ -240,7 +240,7 @@ class MainTest {
 
         assertThat(commandResult.status()).isEqualTo(1);
         assertThat(commandResult.err())
-                .startsWith("quorate: no node answers at http://127.0.0.1:1 or http://127.0.0.1:2:");
+                .startsWith("quorate: cannot connect to http://127.0.0.1:1 or http://127.0.0.1:2:");
     }
 
     @Test
@@ -252,9 +252,9 @@ class MainTest {
                 new OutOfMemoryError("unable to create native thread"),
                 "noexec",
                 new ExceptionInInitializerError(new UnsatisfiedLinkError("failed to map")),
-                "install Quorate again",
+                "reinstall Quorate",
                 new NoClassDefFoundError("org/rocksdb/Options"),
-                "-v shows where",
+                "use -v for a stack trace",
                 new StackOverflowError());
 
         errors.forEach((advice, error) -> {

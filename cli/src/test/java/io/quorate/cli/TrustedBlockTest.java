@@ -171,8 +171,8 @@ class TrustedBlockTest {
 
     @Test
     void theOptionIsNeverIgnored() {
-        assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("needs --chain");
-        assertThat(run(2, "kv put key value --trusted " + honest)).contains("go with --key");
+        assertThat(run(2, "gate topic --expect yes --trusted " + honest)).contains("requires --chain");
+        assertThat(run(2, "kv put key value --trusted " + honest)).contains("require --key");
     }
 
     /** A store of empty blocks, in which the founder has handed over to another set with block 1. */

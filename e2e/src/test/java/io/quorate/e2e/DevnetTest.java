@@ -60,9 +60,9 @@ class DevnetTest {
                             "painter-1 votes blue",
                             "decided: \"blue\"",
                             "refused: ",
-                            "alice     says: blue, decided in block ",
-                            "bob       says: blue, decided in block ",
-                            "charlie   says: blue, decided in block ",
+                            "alice     result: blue, decided in block ",
+                            "bob       result: blue, decided in block ",
+                            "charlie   result: blue, decided in block ",
                             "Final on all 3",
                             "All validators have stopped.")
                     .doesNotContain("Exception");

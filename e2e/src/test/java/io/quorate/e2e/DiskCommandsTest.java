@@ -34,10 +34,10 @@ class DiskCommandsTest {
             assertThat(node.awaitEnd()).as(node.toString()).isZero();
         }
 
-        assertThat(out("verify --chain dev --base-path DIR/old")).startsWith("good: ");
-        assertThat(out("snapshot list --base-path DIR/old")).startsWith("none made here yet");
+        assertThat(out("verify --chain dev --base-path DIR/old")).startsWith("valid: ");
+        assertThat(out("snapshot list --base-path DIR/old")).startsWith("no snapshots yet");
         out("snapshot export --chain dev --base-path DIR/old --out DIR/file");
-        assertThat(out("snapshot verify --chain dev --in DIR/file")).startsWith("valid: the whole state of block 1 ");
+        assertThat(out("snapshot verify --chain dev --in DIR/file")).startsWith("valid: the complete state of block 1 ");
         out("snapshot import --chain dev --base-path DIR/new --in DIR/file");
 
         try (RandomAccessFile journal =
@@ -55,7 +55,7 @@ class DiskCommandsTest {
             Await.until("the server", inspect::toString, () -> inspect.out().contains("serving"));
 
             assertThat(out("top --rpc http://127.0.0.1:" + port))
-                    .contains("a stopped node", "height 1,", "waits for nothing");
+                    .contains("a stopped node", "height 1,", "waiting for nothing");
             assertThat(CommandResult.of("register", "one", "--rpc", "http://127.0.0.1:" + port)
                             .err())
                     .contains("STOPPED");

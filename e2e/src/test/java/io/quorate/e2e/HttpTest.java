@@ -349,6 +349,6 @@ class HttpTest {
                 () -> command("peers").toString(),
                 () -> command("peers").out().contains("\nbob "));
 
-        assertThat(command("top").out()).contains("itself", "\nbob ", "\ncharlie ");
+        assertThat(command("top").out()).contains("self", "\nbob ", "\ncharlie ");
     }
 }

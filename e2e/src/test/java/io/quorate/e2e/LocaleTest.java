@@ -84,9 +84,9 @@ class LocaleTest {
 
         assertThat(ran.out()).isEqualTo("2\n2\n2\n");
         assertThat(ran.err()).isEqualTo("""
-                quorate: argument 7 can't be read as UTF-8 in this locale: set LC_ALL=C.UTF-8
-                quorate: variable QUORATE_PASSPHRASE can't be read as UTF-8 in this locale: set LC_ALL=C.UTF-8
-                quorate: the working directory's path can't be read as UTF-8 in this locale: set LC_ALL=C.UTF-8
+                quorate: argument 7 cannot be decoded as UTF-8 in this locale: set LC_ALL=C.UTF-8
+                quorate: variable QUORATE_PASSPHRASE cannot be decoded as UTF-8 in this locale: set LC_ALL=C.UTF-8
+                quorate: the working directory's path cannot be decoded as UTF-8 in this locale: set LC_ALL=C.UTF-8
                 """);
     }
 }

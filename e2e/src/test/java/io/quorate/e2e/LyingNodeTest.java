@@ -178,7 +178,7 @@ class LyingNodeTest {
 
             assertThat(gate.status()).as(gate.toString()).isEqualTo(3);
             assertThat(gate.out()).startsWith("TIMED OUT: ").doesNotContain("yes");
-            assertThat(gate.err()).contains("proves only an older state");
+            assertThat(gate.err()).contains("receipt is for an older state");
         }
     }
 
@@ -208,7 +208,7 @@ class LyingNodeTest {
             in(forged, "/claim").put("id", asked);
             return forged;
         });
-        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("refused at check");
+        assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("failed verification at check");
     }
 
     /** Each forgery changes one part of a true receipt. */
@@ -255,8 +255,8 @@ class LyingNodeTest {
             liar().change("chain.receipt", forgery);
             assertThat(refused(runVerified("kv", "put", name("key"), "v")))
                     .as(what)
-                    .contains("the node's receipt of transaction ")
-                    .containsPattern("refused at check [a-z]+: ");
+                    .contains("the node's receipt for transaction ")
+                    .containsPattern("failed verification at check [a-z]+: ");
         });
     }
 
@@ -299,7 +299,7 @@ class LyingNodeTest {
             answer.set("result", forged);
             LyingNode.body(exchange, answer.toString());
         });
-        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("refused at check");
+        assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("failed verification at check");
     }
 
     /** The commands open, commit and reveal also verify the decision they print. */
@@ -348,7 +348,7 @@ class LyingNodeTest {
         });
         assertThat(refused(runVerified(commit)))
                 .contains("the decision \"" + topic + "\"")
-                .contains("refused at check");
+                .contains("failed verification at check");
     }
 
     @Test

@@ -98,7 +98,7 @@ class MembershipTest {
 
             for (Machine machine : machines.subList(0, 3)) {
                 String said = run(3, machine, "");
-                assertThat(said).containsPattern("it votes no more from epoch \\d+ on");
+                assertThat(said).containsPattern("the validator is out of the set from epoch \\d+");
             }
             awaitSet("validator-4", "validator-5", "validator-6", "validator-7");
             // Only those that joined sign now, with the one that stayed.
@@ -144,7 +144,7 @@ class MembershipTest {
                     .allMatch(member -> member.accountKey().length() == PublicKey.ADDRESS_BYTES);
 
             for (Machine machine : machines) {
-                assertThat(run(4, machine, "")).containsPattern("key [0-9a-f]{3968} votes from epoch \\d+ on");
+                assertThat(run(4, machine, "")).containsPattern("key [0-9a-f]{3968} is active from epoch \\d+");
             }
             Await.until(
                     "keys of the new scheme only",
@@ -228,14 +228,14 @@ class MembershipTest {
         assertThat(run(1, present.get(quorum), account))
                 .as("one more has no effect")
                 .startsWith("granted: ");
-        assertThat(run(2, newcomer, account)).containsPattern(newcomer.name() + " votes from epoch \\d+ on; epoch ");
+        assertThat(run(2, newcomer, account)).containsPattern(newcomer.name() + " is active from epoch \\d+; epoch ");
     }
 
     /** Replaces the key of a running validator, and returns the new one. */
     private String rotate(Machine machine) {
         String said = run(4, machine, "");
         Matcher key =
-                Pattern.compile("key ([0-9a-f]{64}) votes from epoch \\d+ on").matcher(said);
+                Pattern.compile("key ([0-9a-f]{64}) is active from epoch \\d+").matcher(said);
         assertThat(key.find()).as(said).isTrue();
         return key.group(1);
     }

@@ -115,7 +115,7 @@ class OperatorErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --chain local --prot 30333             | unknown option --prot; did you mean --port?
-            --alice --bob --chain local            | --alice and --bob contradict each other: a node is one of them
+            --alice --bob --chain local            | --alice and --bob are mutually exclusive
             --chain local --tmp --base-path x      | --base-path and --tmp contradict each other: give one of them
             --chain locl                           | there is no chain "locl"; did you mean "local"?
             --chain local --port 99999             | --port: "99999" is not a port: give a number from 0 to 65535

@@ -54,7 +54,7 @@ class ShortCommandTest {
         try (NodeProcess status = NodeProcess.start(directory, "status", Watched.class.getName(), words)) {
             status.awaitEnd();
 
-            assertThat(status.err()).contains("no node answers");
+            assertThat(status.err()).contains("cannot connect to");
             assertThat(status.out()).isEmpty();
         }
     }

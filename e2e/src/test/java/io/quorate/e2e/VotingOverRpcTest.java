@@ -101,7 +101,7 @@ class VotingOverRpcTest {
         assertThat(scriptSucceeds(blocks.get(7))).contains("final in block", "DECIDED: \"blue\"");
         assertThat(scriptSucceeds(blocks.get(8)))
                 .contains("4 listed in 2 groups: (acme.ann, acme.ben), (globex.cleo, globex.dan)")
-                .contains("groups: 2 of 2, each by 1 or more votes for the same value");
+                .contains("groups: 2 of 2, each with 1 or more votes for the same value");
         assertThat(scriptSucceeds(blocks.get(9))).contains("decided: \"approve\"");
         Programs.Ran gate = runScript(blocks.get(10)); // says on standard error which file it wrote
         assertThat(gate.status()).as(gate.toString()).isZero();
@@ -128,8 +128,8 @@ class VotingOverRpcTest {
 
         assertThat(succeeds(gate + right)).contains("(proven from the trusted block ");
         assertThat(run(gate + forked).status()).isEqualTo(4);
-        assertThat(fails("receipt --decision pinned" + forked)).contains("lacks the trusted block");
-        assertThat(fails(put + forked)).contains("receipt of its state is refused");
+        assertThat(fails("receipt --decision pinned" + forked)).contains("does not include the trusted block");
+        assertThat(fails(put + forked)).contains("receipt for its state failed verification");
         succeeds(put + right);
     }
 
@@ -168,8 +168,8 @@ class VotingOverRpcTest {
         // The same commitment again is refused, because it is already on the chain.
         assertThat(fails("commit --json --value red" + ballot)).contains("ALREADY_VOTED");
         assertThat(fails("commit --json --value blue" + ballot))
-                .contains("another value")
-                .contains("never changed");
+                .contains("a different value")
+                .contains("cannot be changed");
         assertThat(Rpc.JSON.readTree(Files.readString(file))).isEqualTo(kept);
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
@@ -203,7 +203,7 @@ class VotingOverRpcTest {
                         .isZero();
             }
             assertThat(assertFailed(CommandResult.of((commit + there).split(" "))))
-                    .contains("begun anew")
+                    .contains("chain was recreated")
                     .contains("rename " + kept);
             Files.delete(kept);
             assertThat(CommandResult.of((commit + there).split(" ")).out()).contains("commitment 1 on \"again\"");
@@ -262,7 +262,7 @@ class VotingOverRpcTest {
             cat shown.txt
             """.replace("COMMIT", commit));
 
-        assertThat(shown).contains("Value, which is not shown: ").contains("commitment 1 on \"hidden\"");
+        assertThat(shown).contains("Value (hidden): ").contains("commitment 1 on \"hidden\"");
         assertThat(shown).contains("reveal it after ").contains("quorate reveal --instance asked --decision hidden");
         assertThat(shown).doesNotContain("aubergine");
         try (Stream<Path> files = Files.list(file("asked"))) {
@@ -294,7 +294,7 @@ class VotingOverRpcTest {
         CommandResult failed = run("gate sink --expect no --receipt /no/such/directory/receipt.json");
 
         assertThat(unopened.status()).as(unopened.toString()).isEqualTo(3);
-        assertThat(unopened.err()).isEqualTo("quorate: waiting: nobody has opened \"ship\" yet\n");
+        assertThat(unopened.err()).isEqualTo("quorate: waiting: \"ship\" has not been opened yet\n");
         assertThat(open.status()).as(open.toString()).isEqualTo(3);
         assertThat(open.out())
                 .startsWith("TIMED OUT: no outcome of \"ship\" is known after 0s: \"ship\" is OPEN, votes: 1\n")
@@ -323,14 +323,14 @@ class VotingOverRpcTest {
     @ParameterizedTest
     @Execution(ExecutionMode.CONCURRENT)
     @CsvSource({
-        "--secret, go together",
+        "--secret, must be used together",
         "--until soon, 2030-01-01T12:00:00Z",
-        "--secret --commits-until 1m --reveals-until 2m --until 3m, --until is of an open ballot",
+        "--secret --commits-until 1m --reveals-until 2m --until 3m, --until is only valid for an open ballot",
         "--instances a --total-instances 3, --total-instances",
-        "--weighting stake, needs --instances",
+        "--weighting stake, requires --instances",
         "--quorum most, majority or supermajority",
-        "--per-group 2, go with --group",
-        "--group a --secret, leave out"
+        "--per-group 2, require --group",
+        "--group a --secret, cannot be combined"
     })
     void contradictingRulesAreReportedInOneLine(String options, String message) {
         CommandResult result = CommandResult.of(("open x " + options + " --rpc http://127.0.0.1:1").split(" "));

@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Checks the database and the signing journal of a stopped node, and shows the progress. */
 final class DiskCheck {
-    private static final long SHOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Terminal terminal;
-    private long shown = System.nanoTime();
+    private long lastProgressNanos = System.nanoTime();
 
     private DiskCheck(Terminal terminal) {
         this.terminal = terminal;
@@ -42,17 +42,14 @@ final class DiskCheck {
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);
             FileSigningJournal.verify(base, genesis.chain());
-            terminal.print("good: blocks " + report.from() + " to " + report.to() + " with " + report.transactions()
-                    + " transactions and " + report.certificates() + " certificates, and the state with "
-                    + report.entries() + " entries, verified " + TrustedOption.from(trusted));
+            terminal.print("valid: blocks " + report.from() + " to " + report.to() + " with " + report.transactions() + " transactions and " + report.certificates() + " certificates, and the state with " + report.entries() + " entries, verified " + TrustedOption.from(trusted));
             if (report.to().isAfter(report.proven())) {
-                terminal.print("note: the blocks above " + report.proven()
-                        + " have no finalization here, as after a crash: they and the state are not proven final");
+                terminal.print("note: the blocks above " + report.proven() + " have no finalization certificate here, which can happen after a crash: they and the" + " state are not proven final");
             }
             TrustedOption.note(trusted, terminal);
             return true;
         } catch (StoreCheck.WrongException e) {
-            terminal.show("WRONG: " + e.getMessage());
+            terminal.show("INVALID: " + e.getMessage());
             terminal.print("to replace " + path.resolve("db") + ": " + DatabaseDamage.REPLACE);
             return false;
         } catch (StorageException e) {
@@ -62,8 +59,8 @@ final class DiskCheck {
 
     private void show(StoreCheck.Progress progress) {
         long now = System.nanoTime();
-        if (now - shown >= SHOW_NANOS) {
-            shown = now;
+        if (now - lastProgressNanos >= PROGRESS_INTERVAL_NANOS) {
+            lastProgressNanos = now;
             terminal.err()
                     .println(progress.what() + ": " + progress.done()
                             + progress.of().map(all -> " of " + all).orElse(" so far"));

@@ -46,20 +46,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate forensics}: compares the stores of several nodes, by reading their disks or asking their RPC. */
+/** {@code quorate forensics}: compares the stores of several nodes, by reading their disks or calling their RPC. */
 @Command(
         name = "forensics",
-        header = "Find who signed contradicting votes, in what several nodes have kept.",
+        header = "Find validators that signed conflicting votes by comparing several nodes.",
         description = {
             "",
-            "Compares the nodes' chains, and the certificates that each kept of the last 24 hours of block time, and"
-                    + " reads the evidence for which the chain punished validators."
-                    + " Whoever is named is proven guilty by two signatures of its own: a forged disk, or a node that lies, incriminates nobody else."
-                    + " Validator sets and their powers are verified from --trusted, and before that block from genesis.",
+            "Compares the nodes' chains and their certificates from the last 24 hours of block time, and" + " reads the slashing evidence on chain. Each finding is proven by two of the validator's own" + " signatures, so a forged disk or a Byzantine node cannot frame anyone. Validator sets and" + " voting power are verified from --trusted, and from genesis before that block.",
             "",
-            "Stopped nodes are given by their base paths, running ones by their RPC.",
+            "Specify stopped nodes by base path and running nodes by RPC URL.",
             "",
-            "Exit status 0 if nothing was found, 1 if chains part, one contradicts --trusted, or somebody is guilty.",
+            "Exit status: 0 if nothing was found; 1 on a fork, a conflict with --trusted, or proven" + " misbehaviour.",
             ""
         },
         sortOptions = false,
@@ -85,15 +82,14 @@ public final class ForensicsCommand implements Callable<Integer> {
             description = "The chain: a name, or the path of a genesis file.")
     private String chain = "";
 
-    @Option(names = "--rpc", paramLabel = "URL", description = "A running node's RPC; give it once for each.")
+    @Option(names = "--rpc", paramLabel = "URL", description = "RPC URL of a running node. May be repeated.")
     private List<String> peers = List.of();
 
     @Option(
             names = "--rpc-token-file",
             paramLabel = "FILE",
             description =
-                    "Its first line is the token that a running node demands. One for each --rpc, in their order, or"
-                            + " none: no node is told another's.")
+                    "File with a node's bearer token on its first line. If used, pass one per --rpc, in" + " the same order; each token is sent only to its node.")
     private List<Path> tokenFiles = List.of();
 
     @Option(
@@ -115,10 +111,10 @@ public final class ForensicsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (basePaths.isEmpty() && peers.isEmpty()) {
-            throw OperatorException.usage("name nodes: base paths of stopped ones, or --rpc URL of running ones");
+            throw OperatorException.usage("no nodes specified: pass base paths of stopped nodes, or --rpc URL for running ones");
         }
         if (!tokenFiles.isEmpty() && tokenFiles.size() != peers.size()) {
-            throw OperatorException.usage("--rpc-token-file: give one for each --rpc, in their order");
+            throw OperatorException.usage("--rpc-token-file: pass one per --rpc, in the same order");
         }
         Duration limit = OperatorException.check("--timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
         Optional<Pin> pin = trusted.pin();
@@ -158,10 +154,10 @@ public final class ForensicsCommand implements Callable<Integer> {
                 terminal.print(CliJson.pretty(answer));
             } else {
                 text(report, genesis).forEach(terminal::print);
-                conflicting.forEach(name -> terminal.print(name + " holds another block at the trusted height."));
+                conflicting.forEach(name -> terminal.print(name + " has a different block at the trusted height."));
                 if (!report.findings().stream().allMatch(pinned)) {
                     terminal.print(
-                            "note: powers are verified from genesis only; give --trusted HEIGHT:ID with a block from before these votes");
+                            "note: voting power is verified from genesis only; pass --trusted HEIGHT:ID" + " with a block from before these votes");
                 }
             }
             return report.forks().isEmpty() && report.findings().isEmpty() && conflicting.isEmpty() ? 0 : 1;
@@ -196,25 +192,22 @@ public final class ForensicsCommand implements Callable<Integer> {
     private List<String> text(Report report, Genesis genesis) {
         List<String> lines = new ArrayList<>();
         for (Fork fork : report.forks()) {
-            lines.add("The chains part at height " + fork.height() + ": " + names.get(fork.first()) + " holds "
-                    + shortId(fork.ofFirst()) + ", " + names.get(fork.second()) + " holds "
-                    + shortId(fork.ofSecond()) + ".");
+            lines.add("Fork at height " + fork.height() + ": " + names.get(fork.first()) + " has " + shortId(fork.ofFirst()) + ", " + names.get(fork.second()) + " has " + shortId(fork.ofSecond()) + ".");
         }
         if (report.forks().isEmpty()) {
-            lines.add(names.size() == 1 ? "One chain was given." : "The chains agree.");
+            lines.add(names.size() == 1 ? "Only one node was examined." : "The chains agree.");
         }
         for (Finding finding : report.findings()) {
-            lines.add("Guilty: " + name(finding.validator(), genesis) + ", power " + finding.power() + " of "
-                    + finding.total() + ": " + words(finding.evidence()) + ".");
+            lines.add("Misbehaviour: " + name(finding.validator(), genesis) + ", power " + finding.power() + " of " + finding.total() + ": " + describe(finding.evidence()) + ".");
         }
         if (report.findings().isEmpty()) {
             lines.add(
                     report.forks().isEmpty()
-                            ? "Nobody signed contradicting votes in what was kept."
-                            : "What was kept names nobody: ask more nodes.");
+                            ? "No conflicting votes found in the stored data."
+                            : "The stored data does not identify a faulty validator: include more nodes.");
         } else if (report.implicatesOneThird()) {
             // Any two quorums share at least a third of the power.
-            lines.add("Together they hold a third of the power or more: enough to part the chains.");
+            lines.add("Together they hold at least a third of the voting power, enough to fork the chain.");
         }
         return lines;
     }
@@ -232,7 +225,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                 .orElseGet(() -> "key " + key);
     }
 
-    private static String words(Evidence evidence) {
+    private static String describe(Evidence evidence) {
         return "signed "
                 + evidence.votes().stream()
                         .map(vote -> vote.subject().toString())
@@ -267,7 +260,7 @@ public final class ForensicsCommand implements Callable<Integer> {
                     .put("pinned", pinned.test(finding))
                     .put("evidence", proofs.indexOf(finding.evidence()));
         }
-        // One piece of evidence can prove several validators guilty.
+        // One piece of evidence can implicate several validators.
         ArrayNode evidence = node.putArray("evidence");
         proofs.forEach(proof -> evidence.add(HexFormat.of().formatHex(StoredForms.encode(proof))));
         return node.put("namesAThird", report.implicatesOneThird());

@@ -37,20 +37,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads a running node's chain and certificates for the forensics, over RPC. The node may lie: answers that are
+ * Reads a running node's chain and certificates for forensics, over RPC. The node may be Byzantine: responses that are
  * malformed, out of order or endless end the examination with an error that names the node.
  */
 final class PeerWitness implements Witness {
     /** Maximum number of certificates in one call. */
-    private static final int PAGE = 128;
+    private static final int CERTIFICATES_PER_PAGE = 128;
     /** More certificates than a day of rounds can produce. */
     private static final long MAX_CERTIFICATES = 20_000_000;
 
     /** Number of penalties in one call: their blocks are read for it. */
-    private static final int PENALTIES = 10;
+    private static final int PENALTIES_PER_PAGE = 10;
 
     private static final int MAX_PENALTIES = 10_000;
-    private static final int ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final long RETRY_DELAY_MILLIS = 500;
 
     private final RpcClient client;
@@ -69,25 +69,25 @@ final class PeerWitness implements Witness {
      * Connects to a node, and reads its head.
      *
      * @param timeout for all calls to the node together
-     * @throws OperatorException if the node does not answer, or is of another chain
+     * @throws OperatorException if the node does not answer, or is on a different chain
      */
     PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
         this.remaining = timeout;
         this.client = client.with(Consistency.STALE); // a forked chain has usually halted
-        Optional<ChainId> reported = ask("system.get_state", Json.object().put("limit", 0), State.class)
+        Optional<ChainId> reported = callWithRetry("system.get_state", Json.object().put("limit", 0), State.class)
                 .flatMap(State::summary)
                 .map(Totals::chainId);
         if (!reported.equals(Optional.of(chain))) {
             throw OperatorException.failure(
-                    "the node at " + client.shown() + " is of another chain: give the genesis file of its chain");
+                    "the node at " + client.shown() + " is on a different chain: pass that chain's genesis file");
         }
-        this.head = ask("chain.head", Json.object(), Head.class);
+        this.head = callWithRetry("chain.head", Json.object(), Head.class);
         if (oldest().isAfter(head().orElse(Height.ZERO))) {
-            throw invalidAnswer("it has no block that it says it has");
+            throw invalidResponse("its oldest block is above its head");
         }
-        this.end = ask("consensus.state", Json.object(), ConsensusReport.class)
+        this.end = callWithRetry("consensus.state", Json.object(), ConsensusReport.class)
                 .map(state -> new Round(state.epoch(), state.view()))
-                .orElseThrow(() -> invalidAnswer("it has no state of consensus"));
+                .orElseThrow(() -> invalidResponse("missing consensus state"));
     }
 
     @Override
@@ -102,14 +102,14 @@ final class PeerWitness implements Witness {
 
     @Override
     public Optional<BlockHeader> header(Height height) {
-        return ask("chain.block", Json.object().put("height", height.number()).put("limit", 0), BlockPage.class)
+        return callWithRetry("chain.block", Json.object().put("height", height.number()).put("limit", 0), BlockPage.class)
                 .map(block -> parse(
                         () -> BlockHeader.fromBytes(block.header().header().toBytes())));
     }
 
     @Override
     public Optional<Start> epoch(Epoch epoch) {
-        return ask("chain.epoch", Json.object().put("epoch", epoch.number()), FirstBlock.class)
+        return callWithRetry("chain.epoch", Json.object().put("epoch", epoch.number()), FirstBlock.class)
                 .map(start -> parse(() -> new Start(
                         start.height(),
                         StoredForms.validatorSet(start.validators().toBytes()),
@@ -130,9 +130,9 @@ final class PeerWitness implements Witness {
         ObjectNode wanted = Json.object()
                 .put("epoch", from.epoch().number())
                 .put("view", from.view().number())
-                .put("limit", Math.min(limit, PAGE));
+                .put("limit", Math.min(limit, CERTIFICATES_PER_PAGE));
         Certificates answer =
-                ask("consensus.certificates", wanted, Certificates.class).orElse(new Certificates(List.of()));
+                callWithRetry("consensus.certificates", wanted, Certificates.class).orElse(new Certificates(List.of()));
         List<Certificate> certificates = new ArrayList<>();
         for (StoredCertificate one : answer.certificates()) {
             Certificate certificate =
@@ -149,10 +149,10 @@ final class PeerWitness implements Witness {
     @Override
     public List<Evidence> recorded() {
         List<Evidence> recorded = new ArrayList<>();
-        for (int offset = 0; offset < MAX_PENALTIES; offset += PENALTIES) {
+        for (int offset = 0; offset < MAX_PENALTIES; offset += PENALTIES_PER_PAGE) {
             ObjectNode page =
-                    Json.object().put("offset", offset).put("limit", PENALTIES).put("proofs", true);
-            List<Penalty> penalties = ask("consensus.evidence", page, Faults.class)
+                    Json.object().put("offset", offset).put("limit", PENALTIES_PER_PAGE).put("proofs", true);
+            List<Penalty> penalties = callWithRetry("consensus.evidence", page, Faults.class)
                     .map(Faults::penalties)
                     .orElse(List.of());
             for (Penalty penalty : penalties) {
@@ -161,7 +161,7 @@ final class PeerWitness implements Witness {
                             StoredForms.evidence(penalty.bytes().orElseThrow().toBytes())));
                 }
             }
-            if (penalties.size() < PENALTIES) {
+            if (penalties.size() < PENALTIES_PER_PAGE) {
                 break;
             }
         }
@@ -180,17 +180,14 @@ final class PeerWitness implements Witness {
         Certificate known = newestByKind.putIfAbsent(certificate.kind(), certificate);
         boolean isInOrder = certificate.round().equals(newest) && !from.isAfter(newest);
         if (!isInOrder || (known != null && !known.equals(certificate)) || ++certificateCount > MAX_CERTIFICATES) {
-            throw invalidAnswer("its certificates have no order or no end");
+            throw invalidResponse("its certificates are out of order or exceed the limit");
         }
     }
 
-    /**
-     * Makes a call; empty if the node has nothing of what was asked for. Retries if the node is busy or unreachable for
-     * a moment.
-     */
-    private <T extends Record> Optional<T> ask(String method, ObjectNode parameters, Class<T> type) {
+    /** Makes a call; empty on NOT_FOUND. Retries if the node is temporarily overloaded or unreachable. */
+    private <T extends Record> Optional<T> callWithRetry(String method, ObjectNode parameters, Class<T> type) {
         try {
-            for (int left = ATTEMPTS; ; left--) {
+            for (int left = MAX_ATTEMPTS; ; left--) {
                 try {
                     return Optional.of(call(method, parameters, type));
                 } catch (RpcErrorException e) {
@@ -199,7 +196,7 @@ final class PeerWitness implements Witness {
                     }
                     if (left == 1) {
                         throw OperatorException.failure(
-                                method + " of the node at " + client.shown() + ": " + e.getMessage(), e);
+                                method + " failed at " + client.shown() + ": " + e.getMessage(), e);
                     }
                 } catch (IOException e) {
                     if (left == 1) {
@@ -218,8 +215,7 @@ final class PeerWitness implements Witness {
     private <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
         if (remaining.compareTo(Duration.ZERO) <= 0) {
-            throw OperatorException.failure("timeout while reading the node at " + client.shown()
-                    + ": raise --timeout, or leave that node out");
+            throw OperatorException.failure("timeout while reading the node at " + client.shown() + ": raise --timeout, or omit that node");
         }
         long start = System.nanoTime();
         try {
@@ -229,20 +225,20 @@ final class PeerWitness implements Witness {
         }
     }
 
-    private interface Reading<T> {
+    private interface Decoder<T> {
         T read();
     }
 
-    private <T> T parse(Reading<T> reading) {
+    private <T> T parse(Decoder<T> decoder) {
         try {
-            return reading.read();
+            return decoder.read();
         } catch (IllegalArgumentException e) {
-            throw invalidAnswer(String.valueOf(e.getMessage()));
+            throw invalidResponse(String.valueOf(e.getMessage()));
         }
     }
 
-    private OperatorException invalidAnswer(String why) {
+    private OperatorException invalidResponse(String why) {
         return OperatorException.failure(
-                "the node at " + client.shown() + " answers what no honest node would: " + why + "; leave it out");
+                "invalid response from " + client.shown() + ": " + why + "; omit this node");
     }
 }

@@ -29,10 +29,8 @@ import picocli.CommandLine.Option;
 /** {@code quorate receipt}: fetches a receipt, which proves offline what the network decided. */
 @Command(
         name = "receipt",
-        header = "Write a receipt of a decision, a key or a transaction, for quorate verify.",
-        description = "%nThe node makes it of its newest final state. It also shows that there is no such decision or"
-                + " key; and with its expiry that a transaction was not executed, from a minute or two after that until"
-                + " ten minutes after it.%n",
+        header = "Fetch a receipt for a decision, key or transaction, to check with quorate verify.",
+        description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a" + " decision or key does not exist or, with --expiry, that a transaction was not executed. That" + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
         sortOptions = false,
         footer = {
             "",
@@ -51,7 +49,7 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "Write to this file instead of printing.")
     private Optional<Path> out = Optional.empty();
 
-    @Option(names = "--protobuf", description = "The shorter form, for programs. Needs --out.")
+    @Option(names = "--protobuf", description = "Use the compact binary format. Requires --out.")
     private boolean protobuf;
 
     @Mixin
@@ -78,7 +76,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         @Option(
                 names = "--table",
                 paramLabel = "MODULE/TABLE",
-                description = "The table that has --key. Default: the key-value store.")
+                description = "The table that contains --key. Default: the key-value store.")
         private Optional<String> table = Optional.empty();
 
         @Option(names = "--tx", paramLabel = "ID", description = "The transaction with this id.")
@@ -88,22 +86,21 @@ public final class ReceiptCommand implements Callable<Integer> {
                 names = "--expiry",
                 paramLabel = "TIME",
                 description =
-                        "The transaction's expiry, as 2026-11-30T21:00:00Z or in milliseconds since 1970: if it was not"
-                                + " executed, that is shown.")
+                        "The transaction's expiry, as 2026-11-30T21:00:00Z or in milliseconds since" + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
         About about() {
             if (table.isPresent() && key.isEmpty()) {
-                throw OperatorException.usage("--table needs --key");
+                throw OperatorException.usage("--table requires --key");
             }
             if (expiry.isPresent() && transaction.isEmpty()) {
-                throw OperatorException.usage("--expiry is of a transaction: give --tx too");
+                throw OperatorException.usage("--expiry requires --tx");
             }
             if (Stream.of(decision, key, transaction)
                             .filter(Optional::isPresent)
                             .count()
                     != 1) {
-                throw OperatorException.usage("receipt: give exactly one of --decision, --key, --tx");
+                throw OperatorException.usage("receipt: specify exactly one of --decision, --key, --tx");
             }
             if (decision.isPresent()) {
                 return new About.Decision(decision.get());
@@ -115,7 +112,7 @@ public final class ReceiptCommand implements Callable<Integer> {
             try {
                 return new About.OfTransaction(new TransactionId(Hash.fromHex(id)), expiry.map(Subject::time));
             } catch (IllegalArgumentException e) {
-                throw OperatorException.usage("--tx " + id + ": an id has 64 hexadecimal digits");
+                throw OperatorException.usage("--tx " + id + ": expected 64 hexadecimal digits");
             }
         }
 
@@ -127,7 +124,7 @@ public final class ReceiptCommand implements Callable<Integer> {
                                 : Instant.parse(text).toEpochMilli());
             } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
                 throw OperatorException.usage(
-                        "--expiry " + text + ": give a time as 2026-11-30T21:00:00Z, or milliseconds since 1970");
+                        "--expiry " + text + ": expected a time such as 2026-11-30T21:00:00Z, or milliseconds since 1970");
             }
         }
     }
@@ -135,7 +132,7 @@ public final class ReceiptCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (protobuf && out.isEmpty()) {
-            throw OperatorException.usage("--protobuf: give --out FILE too, it is not for terminals");
+            throw OperatorException.usage("--protobuf requires --out FILE: the output is binary");
         }
         Optional<Pin> pin = trusted.pin();
         About about = subject.about();
@@ -144,7 +141,7 @@ public final class ReceiptCommand implements Callable<Integer> {
                 .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         if (pin.isPresent() && !pin.get().isIn(receipt)) {
             throw OperatorException.failure(
-                    "the node's receipt lacks the trusted block: check --trusted; if it is right, ask another node");
+                    "the node's receipt does not include the trusted block: check --trusted; if it is" + " correct, try another node");
         }
         byte[] bytes = protobuf ? StoredForms.encode(receipt) : ReceiptJson.write(receipt);
         if (out.isEmpty()) {
@@ -155,8 +152,7 @@ public final class ReceiptCommand implements Callable<Integer> {
         Path file = out.get();
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
         if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            terminal.print("no transaction of this id was executed that expires at "
-                    + Instant.ofEpochMilli(unexecuted.expiry().millis()));
+            terminal.print("no transaction with this id and expiry " + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"

@@ -32,9 +32,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header =
-                "Check a receipt offline, with nothing but the chain's genesis file; or a node's database and journal.",
+                "Verify a receipt offline against the genesis file, or a node's database and journal.",
         description =
-                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 if the command line is wrong.%n",
+                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if" + " not, 2 on a usage error.%n",
         sortOptions = false,
         footer = {
             "",
@@ -78,7 +78,7 @@ public final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (file.isPresent() == basePath.isPresent()) {
-            throw OperatorException.usage("verify: give a receipt's file, or --base-path DIR");
+            throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
         if (basePath.isPresent()) {
             return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
@@ -106,7 +106,7 @@ public final class VerifyCommand implements Callable<Integer> {
         try {
             return SmallFile.read(file, ReceiptJson.MAX_BYTES);
         } catch (NoSuchFileException e) {
-            throw OperatorException.usage("there is no file " + file);
+            throw OperatorException.usage("no such file: " + file);
         } catch (IOException e) {
             throw OperatorException.usage("cannot read " + file + ": " + FileErrors.reason(e));
         }

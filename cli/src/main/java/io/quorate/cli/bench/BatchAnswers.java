@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Reads the answers to a batch of {@link Calls}. Never throws, whatever the node sends. */
+/** Reads the responses to a batch of {@link Calls}. Never throws, whatever the node sends. */
 final class BatchAnswers {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private BatchAnswers() {}
 
     /**
-     * One answer for each call, in the calls' order: a result or an error object. A call without an answer gets a
+     * One response for each call, in the calls' order: a result or an error object. A call without a response gets a
      * missing node.
      */
     static List<JsonNode> read(byte[] body, int calls) {

@@ -30,17 +30,14 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "bench",
-        header = "Load a network through its RPC, and measure latency and throughput.",
+        header = "Generate load over RPC, and measure latency and throughput.",
         description = {
-            "Transactions are signed here, with fresh keys, and write random values. Latency counts from the moment a"
-                    + " transaction was meant to be sent to the node's answer that it is final and durable. With --clients"
-                    + " each client sends its next transaction when the last is final (closed loop); with --rate they are"
-                    + " sent at that rate, whatever the network does (open loop)."
+            "Transactions are signed locally with new keys and write random values. Latency is measured" + " from a transaction's scheduled send time until the node reports it final and durable. With" + " --clients, each client sends its next transaction when the previous one is final (closed" + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
         },
         footer = {
             "",
             "Examples:",
-            "  quorate bench                                       one client of the node on this machine",
+            "  quorate bench                                       one client against the local node",
             "  quorate bench --rate 2000 --duration 30s --rpc http://127.0.0.1:9944 --rpc http://127.0.0.1:9945",
             "  quorate bench --clients 64 --operations 16 --json --out result.json"
         })
@@ -71,44 +68,44 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "URL",
             defaultValue = "http://127.0.0.1:9944",
             description =
-                    "A node's RPC; give it once for each. If one stops, its load goes to the next. Default: http://127.0.0.1:9944.")
+                    "RPC URL of a node. May be repeated; if a node stops, its load fails over to the" + " next. Default: http://127.0.0.1:9944.")
     private List<String> rpc = List.of();
 
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Clients of the closed loop; with --rate, keys that sign. Default: 1; with --rate, 16.")
+            description = "Number of closed-loop clients; with --rate, number of signing keys. Default: 1; with" + " --rate, 16.")
     private Optional<Integer> clients = Optional.empty();
 
-    @Option(names = "--rate", paramLabel = "R", description = "Transactions a second in all: an open loop.")
+    @Option(names = "--rate", paramLabel = "R", description = "Total transactions per second (open loop).")
     private Optional<Double> rate = Optional.empty();
 
     @Option(
             names = "--size",
             paramLabel = "BYTES",
             defaultValue = "32",
-            description = "Of each value written. Default: 32.")
+            description = "Size of each value. Default: 32.")
     private int size;
 
     @Option(
             names = "--operations",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Values that one transaction writes, 1 to 256. Default: 1.")
+            description = "Writes per transaction, 1 to 256. Default: 1.")
     private int operations;
 
     @Option(
             names = "--keys",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "How many keys of the key-value store each client writes, again and again. Default: 1000.")
+            description = "Number of distinct keys that each client overwrites. Default: 1000.")
     private int keys;
 
     @Option(
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
-            description = "Of the transactions' signatures: ed25519 (default), or the scheme of the chain.")
+            description = "Transaction signature scheme: ed25519 (default), or the chain's scheme.")
     private String scheme = "";
 
     @Option(
@@ -123,20 +120,20 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "3s",
             description =
-                    "Load before it, that is not measured; with --rate, it rises for the first half. Default: 3s.")
+                    "Unmeasured warm-up period; with --rate, the load ramps up during its first half." + " Default: 3s.")
     private String warmup = "";
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long a transaction may take to become final. Default: 10s.")
+            description = "Finality timeout per transaction. Default: 10s.")
     private String timeout = "";
 
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write the result there as JSON, too.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Also write the result to this file as JSON.")
     private Optional<Path> file = Optional.empty();
 
     /**
@@ -161,7 +158,7 @@ public final class BenchCommand implements Callable<Integer> {
             BenchRun.Finished run =
                     BenchRun.run(options, note -> err.println("quorate: " + note), this::show, interruption);
             clear();
-            BenchReport benchReport = new BenchReport(command(), time, MachineInfo.here(), options, run);
+            BenchReport benchReport = new BenchReport(command(), time, MachineInfo.local(), options, run);
             if (json) {
                 out.println(benchReport.json());
             } else {
@@ -196,7 +193,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         int senders = clients.orElse(rate.isPresent() ? OPEN_SENDERS : 1);
         if (rate.isPresent()) {
-            check(problems, senders >= 1 && senders <= MAX_SENDERS, "--clients", "from 1 to " + MAX_SENDERS);
+            check(problems, senders >= 1 && senders <= MAX_SENDERS, "--clients", "between 1 and " + MAX_SENDERS);
             double perSecond = rate.get();
             check(problems, perSecond > 0 && perSecond <= MAX_RATE, "--rate", "above 0 and at most 1000000");
         } else {
@@ -205,10 +202,10 @@ public final class BenchCommand implements Callable<Integer> {
                     problems,
                     senders >= 1 && senders <= maxClients,
                     "--clients",
-                    "from 1 to " + maxClients + ", " + MAX_CLIENTS_PER_NODE + " for each --rpc; or use --rate");
+                    "between 1 and " + maxClients + " (" + MAX_CLIENTS_PER_NODE + " per --rpc); for more load use --rate");
         }
-        check(problems, size >= 0 && size <= 32_768, "--size", "from 0 to 32768");
-        check(problems, operations >= 1 && operations <= MAX_OPERATIONS, "--operations", "from 1 to " + MAX_OPERATIONS);
+        check(problems, size >= 0 && size <= 32_768, "--size", "between 0 and 32768");
+        check(problems, operations >= 1 && operations <= MAX_OPERATIONS, "--operations", "between 1 and " + MAX_OPERATIONS);
         check(problems, keys >= 1, "--keys", "at least 1");
         Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
         check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));
@@ -232,18 +229,18 @@ public final class BenchCommand implements Callable<Integer> {
 
     private static void check(List<String> problems, boolean good, String option, String range) {
         if (!good) {
-            problems.add(option + " is " + range);
+            problems.add(option + " must be " + range);
         }
     }
 
-    private static Duration time(List<String> problems, String option, String text, Duration min, Duration maxClients) {
+    private static Duration time(List<String> problems, String option, String text, Duration min, Duration max) {
         try {
             Duration time = Durations.parse(text);
             check(
                     problems,
-                    time.compareTo(min) >= 0 && time.compareTo(maxClients) <= 0,
+                    time.compareTo(min) >= 0 && time.compareTo(max) <= 0,
                     option,
-                    "from " + Durations.format(min) + " to " + Durations.format(maxClients));
+                    "between " + Durations.format(min) + " and " + Durations.format(max));
             return time;
         } catch (IllegalArgumentException e) {
             problems.add(option + ": \"" + text + "\" " + e.getMessage());
@@ -259,7 +256,7 @@ public final class BenchCommand implements Callable<Integer> {
                 || Files.isDirectory(path)
                 || (Files.exists(path) && !Files.isWritable(path))) {
             throw OperatorException.failure(
-                    "--out: cannot write " + path + ": name a file in a directory that exists and can be written");
+                    "--out: cannot write " + path + ": choose a file in an existing, writable directory");
         }
     }
 

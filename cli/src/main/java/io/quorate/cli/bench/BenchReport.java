@@ -86,7 +86,7 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         List<String> out = new ArrayList<>();
         out.add(line(
                 "load",
-                "%s, %d operation(s) of %d B a transaction of %d B",
+                "%s, %d operation(s) of %d B per transaction of %d B",
                 load(),
                 options.shape().operations(),
                 options.shape().valueBytes(),
@@ -151,8 +151,7 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         String kinds = measured.errors().entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .collect(Collectors.joining(", "));
-        return "no transaction became final: " + measured.counts().sent() + " sent, "
-                + measured.counts().pending() + " still pending" + (kinds.isEmpty() ? "" : ", failed by " + kinds)
-                + "; does the chain finalize? quorate status tells";
+        return "no transaction was finalized: " + measured.counts().sent() + " sent, " + measured.counts().pending() + " still pending" + (kinds.isEmpty() ? "" : ", errors: " + kinds)
+                + "; check the chain with quorate status";
     }
 }

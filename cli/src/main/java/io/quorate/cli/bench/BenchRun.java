@@ -67,7 +67,7 @@ record BenchRun(
      * Runs the benchmark.
      *
      * @param notes receives messages for the user that are not errors
-     * @throws OperatorException if no node answers, the nodes are of different chains, or the options do not fit the
+     * @throws OperatorException if no node answers, the nodes are on different chains, or the options do not fit the
      *     chain
      */
     static Finished run(
@@ -125,13 +125,13 @@ record BenchRun(
         String unavailableText = String.join(", ", unavailable);
         if (chains.isEmpty()) {
             throw OperatorException.failure(
-                    "no node answers at " + unavailableText + ": start one, or name another with --rpc URL");
+                    "cannot connect to " + unavailableText + ": start a node, or specify another with --rpc URL");
         }
         if (chains.values().stream().map(Found.Chain::id).distinct().count() > 1) {
-            throw OperatorException.failure("the nodes of --rpc are of different chains: name nodes of one");
+            throw OperatorException.failure("the --rpc nodes are on different chains: use nodes of a single chain");
         }
         if (!unavailable.isEmpty()) {
-            notes.accept("goes on without " + unavailableText);
+            notes.accept("continuing without " + unavailableText);
         }
         return chains;
     }

@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Creates signed transactions that write random values. The senders take turns. Each has a fresh key and writes the
- * same keys again and again, so that the chain's state stops growing. Thread-safe.
+ * Creates signed transactions that write random values. Senders are used round-robin. Each has a fresh key and
+ * overwrites a fixed set of keys, so that the chain's state stops growing. Thread-safe.
  */
 final class BenchWorkload implements Supplier<SignedTransaction> {
     private static final int NAME_DIGITS = 16;
@@ -30,7 +30,7 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
     private long count;
 
     /**
-     * What the transactions are like.
+     * Parameters of the generated transactions.
      *
      * @param valueBytes length of each value
      * @param operations number of values

@@ -7,19 +7,19 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Posts to one node, and to the next ones if that node is stopping or away. This is safe, because a transaction
- * executes at most once. For the thread of the pools.
+ * Posts to one node, and fails over to the next if that node is stopping or unreachable. This is safe, because a
+ * transaction executes at most once. Confined to the pools' thread.
  */
 final class FailoverPool implements HttpPool {
-    private static final Set<String> AWAY =
+    private static final Set<String> UNAVAILABLE =
             Set.of(FailureKinds.CONNECTION_REFUSED, FailureKinds.CONNECTION_LOST, FailureKinds.http(503));
 
-    /** A node that was restarted answers before it has caught up. So it gets its requests back only after this time. */
-    private static final long REST_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A restarted node responds before it has caught up, so it is skipped for this long. */
+    private static final long COOLDOWN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<? extends HttpPool> nodes;
     private final LongSupplier nanoClock;
-    private final long[] restsUntil;
+    private final long[] cooldownUntil;
 
     /** The node that gets the next request. */
     private int next;
@@ -28,7 +28,7 @@ final class FailoverPool implements HttpPool {
     FailoverPool(List<? extends HttpPool> nodes, LongSupplier nanoClock) {
         this.nodes = nodes;
         this.nanoClock = nanoClock;
-        this.restsUntil =
+        this.cooldownUntil =
                 nodes.stream().mapToLong(node -> nanoClock.getAsLong()).toArray();
     }
 
@@ -37,35 +37,35 @@ final class FailoverPool implements HttpPool {
         return nodes.get(next).free();
     }
 
-    /** The first node that does not rest; if all do, the one that was away longest ago. */
+    /** The first node that is not in cooldown; if all are, the one that failed longest ago. */
     private int first() {
         long now = nanoClock.getAsLong();
         int first = 0;
-        for (int node = 1; node < nodes.size() && restsUntil[first] - now > 0; node++) {
-            first = restsUntil[node] - restsUntil[first] < 0 ? node : first;
+        for (int node = 1; node < nodes.size() && cooldownUntil[first] - now > 0; node++) {
+            first = cooldownUntil[node] - cooldownUntil[first] < 0 ? node : first;
         }
         return first;
     }
 
     @Override
-    public void post(byte[] body, long limitNanos, Consumer<Reply> answer) {
-        post(next, next, body, limitNanos, answer);
+    public void post(byte[] body, long timeoutNanos, Consumer<Reply> callback) {
+        post(next, next, body, timeoutNanos, callback);
         next = first();
     }
 
-    private void post(int first, int node, byte[] body, long limitNanos, Consumer<Reply> answer) {
-        nodes.get(node).post(body, limitNanos, reply -> {
-            if (reply instanceof Reply.Lost lost && AWAY.contains(lost.kind())) {
-                restsUntil[node] = nanoClock.getAsLong() + REST_NANOS;
+    private void post(int first, int node, byte[] body, long timeoutNanos, Consumer<Reply> callback) {
+        nodes.get(node).post(body, timeoutNanos, reply -> {
+            if (reply instanceof Reply.Lost lost && UNAVAILABLE.contains(lost.kind())) {
+                cooldownUntil[node] = nanoClock.getAsLong() + COOLDOWN_NANOS;
                 next = first();
                 for (int other = (node + 1) % nodes.size(); other != first; other = (other + 1) % nodes.size()) {
                     if (nodes.get(other).free()) {
-                        post(first, other, body, limitNanos, answer);
+                        post(first, other, body, timeoutNanos, callback);
                         return;
                     }
                 }
             }
-            answer.accept(reply);
+            callback.accept(reply);
         });
     }
 }

@@ -10,10 +10,10 @@ final class FailureKinds {
     static final String CONNECTION_REFUSED = "CONNECTION_REFUSED";
     static final String CONNECTION_LOST = "CONNECTION_LOST";
 
-    /** The node did not answer in time. Not the same as its answer that a transaction is not final yet. */
+    /** The request timed out. Distinct from a response that the transaction is not final yet. */
     static final String NO_ANSWER = "NO_ANSWER_IN_TIME";
 
-    /** The answer violates JSON-RPC or the method's schema. */
+    /** The response violates JSON-RPC or the method's schema. */
     static final String MALFORMED = "MALFORMED_ANSWER";
 
     private static final Pattern CODE = Pattern.compile("[A-Z][A-Z0-9_]{0,39}");

@@ -10,10 +10,10 @@ interface HttpPool {
     /**
      * Posts a body. Requires a {@link #free} connection.
      *
-     * @param limitNanos timeout for the answer
-     * @param answer called exactly once, after this method has returned; the connection is free again by then
+     * @param timeoutNanos timeout for the answer
+     * @param callback called exactly once, after this method has returned; the connection is free again by then
      */
-    void post(byte[] body, long limitNanos, Consumer<Reply> answer);
+    void post(byte[] body, long timeoutNanos, Consumer<Reply> callback);
 
     /** Result of a request. */
     sealed interface Reply {

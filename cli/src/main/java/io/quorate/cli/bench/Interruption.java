@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * most five seconds later.
  */
 final class Interruption implements AutoCloseable {
-    private static final long SECONDS_TO_PRINT = 5;
+    private static final long PRINT_TIMEOUT_SECONDS = 5;
 
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch printed = new CountDownLatch(1);
@@ -35,7 +35,7 @@ final class Interruption implements AutoCloseable {
     private void interrupted() {
         requested.countDown();
         try {
-            var unused = printed.await(SECONDS_TO_PRINT, TimeUnit.SECONDS);
+            var unused = printed.await(PRINT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /** The machine that ran the benchmark. */
 record MachineInfo(int cores, String cpu, String jdk, String os) {
-    static MachineInfo here() {
+    static MachineInfo local() {
         return new MachineInfo(
                 Runtime.getRuntime().availableProcessors(),
                 model(),

@@ -33,8 +33,8 @@ import java.util.function.Consumer;
 
 /** Persistent HTTP/1.1 connections on one Netty event loop. Each connection carries one request at a time. */
 final class NettyHttpPool implements HttpPool {
-    private static final int MAX_ANSWER_BYTES = 32 << 20;
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int MAX_RESPONSE_BYTES = 32 << 20;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private final NodeAddress node;
     private final EventLoop loop;
@@ -51,7 +51,7 @@ final class NettyHttpPool implements HttpPool {
                 .group(loop)
                 .channel(Transport.BEST.connecting())
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .remoteAddress(address);
     }
 
@@ -61,14 +61,14 @@ final class NettyHttpPool implements HttpPool {
     }
 
     @Override
-    public void post(byte[] body, long limitNanos, Consumer<Reply> answer) {
+    public void post(byte[] body, long timeoutNanos, Consumer<Reply> callback) {
         if (!free()) {
             throw new IllegalStateException("all " + maxConnections + " connections to " + node + " are busy");
         }
         busy++;
-        Exchange exchange = new Exchange(answer);
+        Exchange exchange = new Exchange(callback);
         exchange.timer = Optional.of(loop.schedule(
-                () -> exchange.end(new Reply.Lost(FailureKinds.NO_ANSWER)), limitNanos, TimeUnit.NANOSECONDS));
+                () -> exchange.end(new Reply.Lost(FailureKinds.NO_ANSWER)), timeoutNanos, TimeUnit.NANOSECONDS));
         Optional<Connection> idleConnection = Optional.ofNullable(idle.pollFirst());
         idleConnection.ifPresentOrElse(connection -> connection.write(exchange, body), () -> connect(exchange, body));
     }
@@ -82,7 +82,7 @@ final class NettyHttpPool implements HttpPool {
                     protected void initChannel(SocketChannel channel) {
                         channel.pipeline()
                                 .addLast(new HttpClientCodec())
-                                .addLast(new HttpObjectAggregator(MAX_ANSWER_BYTES))
+                                .addLast(new HttpObjectAggregator(MAX_RESPONSE_BYTES))
                                 .addLast(connection);
                     }
                 })
@@ -100,15 +100,15 @@ final class NettyHttpPool implements HttpPool {
                 });
     }
 
-    /** One request and its answer. */
+    /** One request and its response. */
     private final class Exchange {
-        private final Consumer<Reply> answer;
+        private final Consumer<Reply> callback;
         private Optional<ScheduledFuture<?>> timer = Optional.empty();
         private Optional<Connection> connection = Optional.empty();
         private boolean ended;
 
-        Exchange(Consumer<Reply> answer) {
-            this.answer = answer;
+        Exchange(Consumer<Reply> callback) {
+            this.callback = callback;
         }
 
         /** Releases the connection and passes the reply on. Only the first call has an effect. */
@@ -120,7 +120,7 @@ final class NettyHttpPool implements HttpPool {
             busy--;
             timer.ifPresent(running -> running.cancel(false));
             connection.ifPresent(used -> used.release(reply instanceof Reply.Body));
-            answer.accept(reply);
+            callback.accept(reply);
         }
     }
 
@@ -180,7 +180,7 @@ final class NettyHttpPool implements HttpPool {
             if (current.isPresent()) {
                 current.get().end(reply);
             } else {
-                // An answer without a request.
+                // An unsolicited response.
                 var unused = context.close();
             }
         }

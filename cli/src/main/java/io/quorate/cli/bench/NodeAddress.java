@@ -19,7 +19,7 @@ record NodeAddress(String host, int port) {
         try {
             uri = new URI(url);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("is not a URL: write it like http://127.0.0.1:9944", e);
+            throw new IllegalArgumentException("is not a valid URL: expected a value such as http://127.0.0.1:9944", e);
         }
         String host = uri.getHost();
         String path = uri.getRawPath();
@@ -30,7 +30,7 @@ record NodeAddress(String host, int port) {
                 || !(path == null || path.isEmpty() || path.equals("/"))
                 || uri.getRawQuery() != null
                 || uri.getRawUserInfo() != null) {
-            throw new IllegalArgumentException("is not the address of a node: write it like http://127.0.0.1:9944");
+            throw new IllegalArgumentException("is not a valid node address: expected a value such as http://127.0.0.1:9944");
         }
         return new NodeAddress(host, uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort());
     }

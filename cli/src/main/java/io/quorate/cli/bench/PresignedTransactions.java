@@ -11,22 +11,22 @@ import java.util.function.Supplier;
 final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCloseable {
     private static final long REFILL_MILLIS = 10;
 
-    private final Supplier<SignedTransaction> maker;
+    private final Supplier<SignedTransaction> source;
     private final BlockingQueue<SignedTransaction> ready;
     private final Thread signer;
 
-    private PresignedTransactions(Supplier<SignedTransaction> maker, int capacity) {
-        this.maker = maker;
+    private PresignedTransactions(Supplier<SignedTransaction> source, int capacity) {
+        this.source = source;
         this.ready = new ArrayBlockingQueue<>(capacity);
         this.signer = new Thread(this::fill, "bench-signer");
         signer.setDaemon(true);
     }
 
     /** Fills the queue, then starts the thread that keeps it full. */
-    static PresignedTransactions start(Supplier<SignedTransaction> maker, int capacity) {
-        PresignedTransactions queue = new PresignedTransactions(maker, capacity);
+    static PresignedTransactions start(Supplier<SignedTransaction> source, int capacity) {
+        PresignedTransactions queue = new PresignedTransactions(source, capacity);
         for (int i = 0; i < capacity; i++) {
-            queue.ready.add(maker.get());
+            queue.ready.add(source.get());
         }
         queue.signer.start();
         return queue;
@@ -37,7 +37,7 @@ final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCl
             while (!Thread.currentThread().isInterrupted()) {
                 // Not a blocking put: each transaction that is taken would wake this thread.
                 while (ready.remainingCapacity() > 0 && !Thread.currentThread().isInterrupted()) {
-                    ready.add(maker.get());
+                    ready.add(source.get());
                 }
                 Thread.sleep(REFILL_MILLIS);
             }
@@ -49,7 +49,7 @@ final class PresignedTransactions implements Supplier<SignedTransaction>, AutoCl
     @Override
     public SignedTransaction get() {
         SignedTransaction next = ready.poll();
-        return next == null ? maker.get() : next;
+        return next == null ? source.get() : next;
     }
 
     @Override

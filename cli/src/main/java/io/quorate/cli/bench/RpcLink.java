@@ -18,7 +18,7 @@ final class RpcLink implements NodeLink {
 
     private static final int CALL_CHARACTERS = 160;
 
-    /** Additional time for the answer, beyond the node's own wait for finality. */
+    /** Additional time for the response, beyond the node's own wait for finality. */
     private static final Duration GRACE = Duration.ofSeconds(3);
 
     private final HttpPool httpPool;

@@ -77,7 +77,7 @@ record BallotFile(
             PrivateFile.write(file, (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw OperatorException.failure(
-                    "cannot keep the ballot in " + file + ": " + e + "; nothing was sent: see --ballots", e);
+                    "cannot save the ballot to " + file + ": " + e + "; nothing was sent: see --ballots", e);
         }
     }
 
@@ -94,7 +94,7 @@ record BallotFile(
         try {
             BallotFile found = read(CliJson.mapper().readTree(PrivateFile.read(file, MAX_BYTES)));
             if (!found.chain.equals(chain) || !found.decision.equals(decision) || !found.instance.equals(instance)) {
-                throw OperatorException.failure("ballot " + file + " is another one: it was moved or changed");
+                throw OperatorException.failure("ballot file " + file + " belongs to a different ballot: it was renamed or modified");
             }
             return Optional.of(found);
         } catch (IOException e) {

@@ -7,16 +7,16 @@ import picocli.CommandLine.Option;
 
 /** Options that identify an instance's ballot and the directory of its file. */
 final class BallotOptions {
-    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "Who votes; registered.")
+    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "The registered instance that votes.")
     private String instance = "";
 
-    @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "What is decided.")
+    @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "The decision's topic.")
     private String decision = "";
 
     @Option(
             names = "--ballots",
             paramLabel = "DIR",
-            description = "Where ballots are kept, with their nonces. Default: ~/.local/share/quorate/ballots.")
+            description = "Directory for ballot files, which contain the nonces. Default: ~/.local/share/quorate/ballots.")
     private Optional<Path> directory = Optional.empty();
 
     String instance() {

@@ -18,15 +18,14 @@ final class BallotValue {
             names = "--value",
             paramLabel = "VALUE",
             description =
-                    "What the instance votes for. Others on this machine may read it while the command runs, and the"
-                            + " shell remembers it: --value-file and the prompt do not show it.")
+                    "The value to vote for. Visible in the process list and the shell history: use" + " --value-file or the prompt to keep it secret.")
     private Optional<String> value = Optional.empty();
 
     @Option(
             names = "--value-file",
             paramLabel = "FILE",
             description =
-                    "The same from the first line of a file; - for standard input. With neither, it is asked for.")
+                    "Read the value from the first line of a file; - for standard input. Without either" + " option, the command prompts for it.")
     private Optional<String> file = Optional.empty();
 
     /**
@@ -36,7 +35,7 @@ final class BallotValue {
      */
     String read(Terminal terminal) {
         if (value.isPresent() && file.isPresent()) {
-            throw OperatorException.usage("--value and --value-file contradict each other: give one of them");
+            throw OperatorException.usage("--value and --value-file are mutually exclusive");
         }
         return value.or(() -> file.map(name -> FileErrors.firstLine(
                         "cannot read the value from " + name,
@@ -48,13 +47,12 @@ final class BallotValue {
         Optional<Console> console = Optional.ofNullable(System.console());
         if (!terminal.interactive() || console.isEmpty()) {
             throw OperatorException.usage(
-                    "what does the instance vote for? Give --value-file FILE, or - to read it from"
-                            + " standard input, or --value VALUE");
+                    "no value specified: pass --value-file FILE (- for standard input) or --value VALUE");
         }
-        String typed = Optional.ofNullable(console.get().readPassword("Value, which is not shown: "))
+        String typed = Optional.ofNullable(console.get().readPassword("Value (hidden): "))
                 .map(String::new)
                 .orElseThrow(() -> OperatorException.usage("no value was given"));
-        SystemText.check("what was typed", typed);
+        SystemText.check("the input", typed);
         return typed;
     }
 }

@@ -25,9 +25,7 @@ import picocli.CommandLine.Mixin;
         name = "commit",
         header = "Commit an instance's vote in a secret ballot.",
         description =
-                "%nMakes a nonce, keeps it with the vote in a file of yours, and sends only the commitment: what you"
-                        + " vote for leaves this machine with quorate reveal, after the commit deadline. Keep the file: without"
-                        + " the nonce the vote can't be revealed, and does not count.%n",
+                "%nGenerates a nonce, saves it with the vote in a local file, and sends only the" + " commitment. The vote itself is sent by quorate reveal, after the commit deadline. Keep" + " the file: without the nonce the vote cannot be revealed and does not count.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate commit --instance sensor-1 --decision budget --value-file vote.txt"})
 public final class CommitCommand extends ClientCommand<Changed> {
@@ -45,7 +43,7 @@ public final class CommitCommand extends ClientCommand<Changed> {
     }
 
     @Override
-    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         String decision = ballot.decision();
         String instance = ballot.instance();
         String value = valueOption.read(terminal);
@@ -71,8 +69,8 @@ public final class CommitCommand extends ClientCommand<Changed> {
                 Changed.class);
     }
 
-    /** Nothing here proves that the kept ballot is not on the chain, and its salt exists nowhere else. */
-    private String setAside(Path directory, ChainId chain) {
+    /** The saved ballot may already be on chain, and its nonce exists nowhere else. */
+    private String renameHint(Path directory, ChainId chain) {
         return "rename " + BallotFile.file(directory, chain, ballot.decision(), ballot.instance())
                 + ", and keep it: a commitment cannot be revealed without its file";
     }
@@ -83,29 +81,23 @@ public final class CommitCommand extends ClientCommand<Changed> {
         if (earlier.isPresent()) {
             if (!earlier.get().value().equals(value)) {
                 throw OperatorException.failure(
-                        "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision())
-                                + " with another value is kept already: a commitment is never changed. If it was never taken,"
-                                + " " + setAside(directory, chain));
+                        "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision()) + " is already saved with a different value, and a commitment cannot be changed." + " If it was never accepted, " + renameHint(directory, chain));
             }
         }
         if (earlier.isPresent()) {
             // The reveal uses the deadline in the file, so that must agree with the chain.
             if (!earlier.get().commitDeadline().equals(rules.commitDeadline())) {
-                throw OperatorException.failure("the commits of " + Quoted.of(ballot.decision()) + " end at "
-                        + SecretBallot.shown(rules.commitDeadline()) + " by this node, and at "
-                        + SecretBallot.shown(earlier.get().commitDeadline())
-                        + " by the kept ballot, and nothing was sent: one of the nodes that you asked is wrong, or"
-                        + " this chain was begun anew: then " + setAside(directory, chain));
+                throw OperatorException.failure("the commit deadline of " + Quoted.of(ballot.decision()) + " is " + SecretBallot.shown(rules.commitDeadline()) + " according to this node, but " + SecretBallot.shown(earlier.get().commitDeadline()) + " in the saved ballot; nothing was sent. Either a node is faulty or the chain was" + " recreated; in the latter case, " + renameHint(directory, chain));
             }
             return earlier.get();
         }
         if (!rules.status().equals("COMMITTING")) {
             throw OperatorException.failure((rules.status().equals("REVEALING") ? "TOO_LATE: " : "DECISION_CLOSED: ")
-                    + Quoted.of(ballot.decision()) + " takes no commitments any more: its status is " + rules.status());
+                    + Quoted.of(ballot.decision()) + " no longer accepts commitments: its status is " + rules.status());
         }
-        BallotFile made = BallotFile.of(chain, ballot.decision(), ballot.instance(), value, rules.commitDeadline());
-        made.store(directory);
-        return made;
+        BallotFile created = BallotFile.of(chain, ballot.decision(), ballot.instance(), value, rules.commitDeadline());
+        created.store(directory);
+        return created;
     }
 
     @Override

@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
         header = "Show a decision: its rules, its votes, its tally and its result.",
         footer = {"", "Example:", "  quorate decision upgrade-7"})
 public final class DecisionCommand extends ClientCommand<State> {
-    @Parameters(paramLabel = "TOPIC", description = "The decision.")
+    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
     private String topic = "";
 
     @Option(
             names = "--offset",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Leave out the first N votes, commitments and electors: an answer lists 100 at most.")
+            description = "Skip the first N votes, commitments and electors. At most 100 are listed at a time.")
     private int offset;
 
     @Mixin
@@ -36,9 +36,9 @@ public final class DecisionCommand extends ClientCommand<State> {
     }
 
     @Override
-    protected State ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected State execute(RpcClient client, Terminal terminal) throws InterruptedException {
         if (offset < 0) {
-            throw OperatorException.usage("--offset " + offset + ": it is 0 or more");
+            throw OperatorException.usage("--offset " + offset + ": must not be negative");
         }
         State answer = consistency
                 .forRead(client)

@@ -23,45 +23,47 @@ import java.util.Optional;
 /**
  * Asks a node for a decision, and for a receipt once it is closed.
  *
- * @param receipted whether the end of the decision needs a receipt
- * @param verifier checks the receipt; without one the node's word is taken
+ * @param needsReceipt whether the end of the decision needs a receipt
+ * @param verifier checks the receipt; without one the node is trusted
  */
-record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional<ReceiptTrust> verifier)
-        implements DecisionWait.Question {
+record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
+        implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
-    private static final String BEHIND = "the node proves only an older state";
+    private static final String BEHIND = "the node's receipt is for an older state";
 
-    /** Errors that the same question always gets: a wrong request, method or parameter, or a missing permission. */
-    private static final List<Integer> LASTING = List.of(-32600, -32601, -32602, -32007);
+    /** Non-retryable errors: an invalid request, method or parameter, or a missing permission. */
+    private static final List<Integer> NON_RETRYABLE = List.of(-32600, -32601, -32602, -32007);
 
-    /** More than the JSON of the most votes with the longest values. */
+    /** Upper bound on the JSON length of a decision's votes. */
     private static final long MAX_CHARACTERS = 64 << 20;
 
     @Override
-    public DecisionWait.Answer ask() throws InterruptedException {
+    public DecisionWait.PollResult poll() throws InterruptedException {
         RpcClient bounded = client.within(client.connection().timeout());
         try {
-            DecisionJson decision = whole(bounded);
+            DecisionJson decision = fetchAllPages(bounded);
             if (!decision.opened().status().isClosed()) {
                 return new DecisionWait.Waiting(Optional.of(decision), progress(decision));
             }
-            return receipted ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
+            return needsReceipt ? withReceipt(bounded, decision) : new DecisionWait.Closed(decision, Optional.empty());
         } catch (RpcErrorException e) {
-            if (LASTING.contains(e.code())) {
+            if (NON_RETRYABLE.contains(e.code())) {
                 throw OperatorException.failure(String.valueOf(e.getMessage()), e);
             }
             boolean unopened = e.code() == NOT_FOUND;
             return new DecisionWait.Waiting(
                     Optional.empty(),
-                    unopened ? "nobody has opened " + Quoted.of(topic) + " yet" : RpcClient.describe(e));
+                    unopened ? Quoted.of(topic) + " has not been opened yet" : RpcClient.describe(e));
         } catch (IOException e) {
             return new DecisionWait.Waiting(
                     Optional.empty(), String.valueOf(client.unreachable(e).getMessage()));
         }
     }
 
-    /** The decision; with all its votes if it is closed, as only then pages of different snapshots fit together. */
-    private DecisionJson whole(RpcClient bounded) throws RpcErrorException, IOException, InterruptedException {
+    /**
+     * The decision; with all its votes if it is closed, since only then are pages from different snapshots consistent.
+     */
+    private DecisionJson fetchAllPages(RpcClient bounded) throws RpcErrorException, IOException, InterruptedException {
         DecisionJson decision = page(bounded, 0);
         long read = 0;
         long characters = 0;
@@ -69,7 +71,7 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
                 && decision.page().nextOffset().isPresent()) {
             long from = decision.page().nextOffset().orElseThrow();
             if (from <= read || from > Electorate.MAX_SIZE || characters > MAX_CHARACTERS) {
-                throw new IOException("its list of votes has no end");
+                throw new IOException("the vote list exceeds the pagination limit");
             }
             read = from;
             DecisionJson next = page(bounded, from);
@@ -89,7 +91,7 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
         ObjectNode parameters = Json.object().put("decision", topic).put("offset", offset);
         return bounded.tryCall("system.get_state", parameters, State.class)
                 .decision()
-                .orElseThrow(() -> new IOException("the answer has no decision"));
+                .orElseThrow(() -> new IOException("the response has no decision"));
     }
 
     private static String progress(DecisionJson decision) {
@@ -97,8 +99,8 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
                 + decision.opened().voteCount();
     }
 
-    /** Takes what the receipt shows from the receipt, and only the rest from the node's answer. */
-    private DecisionWait.Answer withReceipt(RpcClient bounded, DecisionJson told)
+    /** Takes the proven fields from the receipt, and the rest from the node's response. */
+    private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported)
             throws RpcErrorException, IOException, InterruptedException {
         QuorateClient node = new QuorateClient(bounded.connection());
         About about = new About.Decision(topic);
@@ -109,27 +111,27 @@ record DecisionProbe(RpcClient client, String topic, boolean receipted, Optional
             if (e.code() != NOT_FOUND) {
                 throw e;
             }
-            // Not the decision is missing, but a block of the proof, such as the trusted one.
-            return new DecisionWait.Waiting(Optional.empty(), "the node gives no receipt: " + RpcClient.describe(e));
+            // The decision exists, but a block of the proof, such as the trusted one, is missing.
+            return new DecisionWait.Waiting(Optional.empty(), "the node returned no receipt: " + RpcClient.describe(e));
         }
         if (verifier.isPresent()) {
             var unused = verifier.get().verify(receipt, "the decision " + Quoted.of(topic));
         }
         if (receipt.claim() instanceof Receipt.Entry entry && entry.value().isEmpty()) {
-            // Another node made the receipt, because the first no longer answered.
+            // The receipt came from another node after a failover.
             return new DecisionWait.Waiting(Optional.empty(), BEHIND);
         }
         Decision shown = SecretBallot.decision(topic, receipt.claim());
         DecisionJson proven = DecisionJson.record(shown, receipt.proven().time());
         // The receipt does not prove the lists.
         DecisionPage lists = new DecisionPage(
-                told.page().votes(),
+                reported.page().votes(),
                 proven.page().commitCount(),
-                told.page().commits(),
-                told.page().electors(),
+                reported.page().commits(),
+                reported.page().electors(),
                 Optional.empty());
         DecisionJson decision =
-                new DecisionJson(proven.opened(), lists, told.tally(), told.tallyCount(), proven.ended());
+                new DecisionJson(proven.opened(), lists, reported.tally(), reported.tallyCount(), proven.ended());
         return decision.opened().status().isClosed()
                 ? new DecisionWait.Closed(decision, Optional.of(receipt))
                 : new DecisionWait.Waiting(Optional.of(decision), BEHIND);

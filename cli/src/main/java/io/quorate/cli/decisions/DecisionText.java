@@ -36,7 +36,7 @@ final class DecisionText {
             line(terminal, "tally", tally(decision));
         }
         if (decision.ended().pruned()) {
-            line(terminal, "votes", decision.opened().voteCount() + ", dropped since (pruned)");
+            line(terminal, "votes", decision.opened().voteCount() + " (pruned)");
         }
         decision.page()
                 .commits()
@@ -70,7 +70,7 @@ final class DecisionText {
         }
     }
 
-    /** Which entries the answer left out, and the option that shows them. */
+    /** Which entries the response omitted, and the option that shows them. */
     private static String more(DecisionJson decision) {
         long next = decision.page().nextOffset().orElseThrow();
         List<String> hidden = new ArrayList<>();
@@ -132,11 +132,10 @@ final class DecisionText {
     private static String quorum(RulesJson rules) {
         long required = rules.required();
         if (rules.groups().isPresent()) {
-            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each by "
-                    + rules.perGroup().orElse(0) + " or more votes for the same value";
+            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with " + rules.perGroup().orElse(0) + " or more votes for the same value";
         }
         String kind = rules.quorum().equals("supermajority")
-                ? "supermajority: weight " + required + " of " + rules.totalWeight() + " behind one value"
+                ? "supermajority: weight " + required + " of " + rules.totalWeight() + " for one value"
                 : "majority: " + required + " of " + rules.totalInstances() + " instances must vote";
         return kind + "; weights: " + rules.weighting();
     }

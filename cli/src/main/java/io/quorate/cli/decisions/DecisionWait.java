@@ -7,29 +7,29 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Waits until a decision is closed, whatever happens to the node meanwhile. */
-record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
+record DecisionWait(Poller poller, Clock clock, Consumer<String> progress) {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Asks once for the decision. */
-    interface Question {
+    /** Polls the decision once. */
+    interface Poller {
         /**
-         * Asks the node.
+         * Queries the node.
          *
-         * @throws io.quorate.node.config.OperatorException if asking again cannot help
+         * @throws io.quorate.node.config.OperatorException if a retry cannot help
          */
-        Answer ask() throws InterruptedException;
+        PollResult poll() throws InterruptedException;
     }
 
-    /** What was learnt by asking once. */
-    sealed interface Answer {}
+    /** The result of one poll. */
+    sealed interface PollResult {}
 
     /** The decision, with its votes, and with a receipt if one was asked for. */
-    record Closed(DecisionJson decision, Optional<Receipt> receipt) implements Answer {}
+    record Closed(DecisionJson decision, Optional<Receipt> receipt) implements PollResult {}
 
-    /** The decision is still open, or nobody has opened it, or no node can tell. */
-    record Waiting(Optional<DecisionJson> decision, String reason) implements Answer {}
+    /** The decision is still open or not yet opened, or no node is available. */
+    record Waiting(Optional<DecisionJson> decision, String reason) implements PollResult {}
 
-    /** The passing of time. */
+    /** A monotonic clock that tests can replace. */
     interface Clock {
         Clock SYSTEM = new Clock() {
             @Override
@@ -51,7 +51,7 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
     /**
      * How the wait ended.
      *
-     * @param decision the last that a node told, if any did
+     * @param decision the last reported state, if any
      * @param reason why it was still waiting; empty if the decision is closed
      */
     record Outcome(boolean closed, Optional<DecisionJson> decision, Optional<Receipt> receipt, String reason) {
@@ -70,13 +70,13 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
         }
     }
 
-    /** Waits until the decision is closed or the time is up; without a limit as long as it takes. Asks at least once. */
+    /** Waits until the decision is closed or the limit, if any, expires. Polls at least once. */
     Outcome until(Optional<Duration> limit) throws InterruptedException {
         long start = clock.nanos();
         Optional<DecisionJson> known = Optional.empty();
-        String told = "";
+        String lastReason = "";
         while (true) {
-            Answer answer = question.ask();
+            PollResult answer = poller.poll();
             if (answer instanceof Closed closed) {
                 return new Outcome(true, Optional.of(closed.decision()), closed.receipt(), "");
             }
@@ -84,16 +84,16 @@ record DecisionWait(Question question, Clock clock, Consumer<String> progress) {
             if (waiting.decision().isPresent()) {
                 known = waiting.decision();
             }
-            if (!waiting.reason().equals(told)) {
-                told = waiting.reason();
-                progress.accept("waiting: " + told);
+            if (!waiting.reason().equals(lastReason)) {
+                lastReason = waiting.reason();
+                progress.accept("waiting: " + lastReason);
             }
             Duration passed = Duration.ofNanos(clock.nanos() - start);
-            Duration left = limit.map(whole -> whole.minus(passed)).orElse(INTERVAL);
+            Duration left = limit.map(whole -> whole.minus(passed)).orElse(POLL_INTERVAL);
             if (left.isNegative() || left.isZero()) {
-                return new Outcome(false, known, Optional.empty(), told);
+                return new Outcome(false, known, Optional.empty(), lastReason);
             }
-            clock.pause(left.compareTo(INTERVAL) < 0 ? left : INTERVAL);
+            clock.pause(left.compareTo(POLL_INTERVAL) < 0 ? left : POLL_INTERVAL);
         }
     }
 }

@@ -24,14 +24,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorate gate}: waits for a decision, and tells its outcome by the exit status. */
+/** {@code quorate gate}: waits for a decision, and reports its outcome in the exit status. */
 @Command(
         name = "gate",
-        header = "Wait for a decision in a script: the exit status tells its outcome.",
+        header = "Wait for a decision, and report its outcome in the exit status.",
         description = {
-            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed without a result."
-                    + " 3: no outcome is known at the time-out. 4: the command failed, and its message says why.",
-            "A decision that nobody has opened yet is waited for. While no node answers, the command goes on trying.%n"
+            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed" + " without a result. 3: timed out. 4: the command failed.",
+            "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
         },
         sortOptions = false,
         footer = {
@@ -43,24 +42,24 @@ public final class GateCommand implements Callable<Integer> {
     private static final int REJECTED = 1;
     private static final int TIMED_OUT = 3;
     private static final int FAILED = 4;
-    private static final Duration LAST_QUESTION = Duration.ofSeconds(1);
+    private static final Duration FINAL_POLL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "TOPIC", description = "The decision.")
+    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
     private String topic = "";
 
     @Option(
             names = "--expect",
             required = true,
             paramLabel = "VALUE",
-            description = "The value that opens the gate, such as approve.")
+            description = "The expected result, such as approve.")
     private String expected = "";
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "How long to wait, such as 30m or 2h. 0s asks once. Default: until the decision is closed.")
+            description = "How long to wait, such as 30m or 2h. 0s checks once. Default: until the decision is closed.")
     private Optional<String> timeout = Optional.empty();
 
     @Option(
@@ -72,7 +71,7 @@ public final class GateCommand implements Callable<Integer> {
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "Accept only an outcome that is proven against this genesis. Else the node's word is taken.")
+            description = "Accept only an outcome that is proven against this genesis. Otherwise the node is trusted.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
@@ -93,7 +92,7 @@ public final class GateCommand implements Callable<Integer> {
         try {
             return await();
         } catch (OperatorException e) {
-            // A pipeline must not take a full disk for a rejection.
+            // A pipeline must not mistake a full disk for a rejection.
             throw e.exitStatus() == REJECTED ? e.withExitStatus(FAILED) : e;
         }
     }
@@ -126,11 +125,11 @@ public final class GateCommand implements Callable<Integer> {
         return approved ? 0 : REJECTED;
     }
 
-    /** No node can keep the command beyond its timeout, apart from the time for the last question. */
+    /** No node can delay the command beyond its timeout, except for the final poll. */
     private RpcClient client(Optional<Duration> limit) {
         RpcClient client = consistency.forPolling(node.client());
         return limit.filter(time -> !time.isZero())
-                .map(time -> client.within(time.plus(LAST_QUESTION)))
+                .map(time -> client.within(time.plus(FINAL_POLL_TIMEOUT)))
                 .orElse(client);
     }
 
@@ -150,7 +149,7 @@ public final class GateCommand implements Callable<Integer> {
         String name = Quoted.of(topic);
         if (!outcome.closed()) {
             return "TIMED OUT: no outcome of " + name + " is known after "
-                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a time-out"))
+                    + timeout.orElseThrow(() -> new IllegalStateException("timed out without a timeout"))
                     + ": " + outcome.reason();
         }
         String proven = chain.isPresent() ? " (proven " + TrustedOption.from(trusted.pin()) + ")" : "";

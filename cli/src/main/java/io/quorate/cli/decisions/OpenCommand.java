@@ -28,10 +28,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate open}: ledger.md, Decisions. */
 @Command(
         name = "open",
-        header = "Open a decision with rules of its own.",
+        header = "Open a decision with custom rules.",
         description =
-                "%nWithout this the first vote opens one: the first three instances to vote, by majority. Times are"
-                        + " block times: an instant like 2030-01-01T12:00:00Z, or how long from now, like 10m.%n",
+                "%nWithout this command, the first vote opens a decision with the default rules: a" + " majority of the first three instances to vote. Deadlines are in block time: a" + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m.%n",
         sortOptions = false,
         footer = {
             "",
@@ -43,48 +42,48 @@ import picocli.CommandLine.Parameters;
 public final class OpenCommand extends ClientCommand<Changed> {
     private static final String EQUAL = "equal";
 
-    @Parameters(paramLabel = "TOPIC", description = "What is decided.")
+    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
     private String decision = "";
 
     @Option(
             names = "--total-instances",
             paramLabel = "N",
-            description = "The first N instances to vote may. Default: 3.")
+            description = "Accept votes from the first N instances. Default: 3.")
     private Optional<Integer> total = Optional.empty();
 
     @Option(
             names = "--instances",
             split = ",",
             paramLabel = "ID",
-            description = "These instances may vote, and no others.")
+            description = "Accept votes only from these instances.")
     private List<String> instances = List.of();
 
     @Option(
             names = "--group",
             paramLabel = "ID,ID...",
             description =
-                    "Instances of one organisation; give it once for each. One value needs votes from enough groups.")
+                    "Instances of one organisation. May be repeated. A value needs votes from" + " --min-groups groups.")
     private List<String> groups = List.of();
 
     @Option(
             names = "--min-groups",
             paramLabel = "K",
-            description = "How many groups the value needs. Default: all of them.")
+            description = "Number of groups that must support a value. Default: all.")
     private Optional<Integer> minGroups = Optional.empty();
 
     @Option(
             names = "--per-group",
             paramLabel = "N",
-            description = "How many votes for the value make a group count. Default: 1.")
+            description = "Number of votes with which a group supports a value. Default: 1.")
     private Optional<Integer> perGroup = Optional.empty();
 
-    @Option(names = "--quorum", paramLabel = "majority|supermajority", description = "What makes a result.")
+    @Option(names = "--quorum", paramLabel = "majority|supermajority", description = "The quorum rule.")
     private Optional<String> quorum = Optional.empty();
 
     @Option(
             names = "--weighting",
             paramLabel = "equal|stake|effective",
-            description = "What a vote weighs; all but equal need --instances.")
+            description = "How votes are weighted; stake and effective require --instances.")
     private Optional<String> weighting = Optional.empty();
 
     @Option(names = "--until", paramLabel = "WHEN", description = "When voting ends. Default: never.")
@@ -107,7 +106,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
     }
 
     @Override
-    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         // Option errors are reported before any node is called.
         check();
         var unused = rules(BlockTime.EPOCH);
@@ -123,32 +122,31 @@ public final class OpenCommand extends ClientCommand<Changed> {
 
     private void check() {
         if (!groups.isEmpty() && (total.isPresent() || !instances.isEmpty() || quorum.isPresent() || secret)) {
-            throw OperatorException.usage("--group says who votes and what makes a result, in an open ballot: leave out"
-                    + " --instances, --total-instances, --quorum and --secret");
+            throw OperatorException.usage("--group cannot be combined with --instances, --total-instances, --quorum or --secret");
         }
         if (secret != (commitsUntil.isPresent() && revealsUntil.isPresent())
                 || (!secret && (commitsUntil.isPresent() || revealsUntil.isPresent()))) {
-            throw OperatorException.usage("--secret, --commits-until and --reveals-until go together");
+            throw OperatorException.usage("--secret, --commits-until and --reveals-until must be used together");
         }
         if (secret && until.isPresent()) {
-            throw OperatorException.usage("--until is of an open ballot: --reveals-until says when a secret one ends");
+            throw OperatorException.usage("--until is only valid for an open ballot: use --reveals-until with --secret");
         }
         if (total.isPresent() && !instances.isEmpty()) {
-            throw OperatorException.usage("--total-instances is the number of --instances: give one of them");
+            throw OperatorException.usage("--total-instances and --instances are mutually exclusive");
         }
         if (groups.isEmpty() && (minGroups.isPresent() || perGroup.isPresent())) {
-            throw OperatorException.usage("--min-groups and --per-group go with --group");
+            throw OperatorException.usage("--min-groups and --per-group require --group");
         }
         oneOf("--quorum", quorum, "majority", "supermajority");
         oneOf("--weighting", weighting, EQUAL, "stake", "effective");
         if (instances.isEmpty() && !weighting.orElse(EQUAL).equals(EQUAL)) {
-            throw OperatorException.usage("--weighting " + weighting.orElseThrow() + " needs --instances");
+            throw OperatorException.usage("--weighting " + weighting.orElseThrow() + " requires --instances");
         }
     }
 
     private static void oneOf(String option, Optional<String> given, String... words) {
         given.filter(word -> !List.of(words).contains(word)).ifPresent(word -> {
-            throw OperatorException.usage(option + " " + word + ": give " + String.join(" or ", words));
+            throw OperatorException.usage(option + " " + word + ": expected " + String.join(" or ", words));
         });
     }
 
@@ -196,8 +194,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
         try {
             return Instant.parse(when).toEpochMilli();
         } catch (DateTimeParseException e) {
-            throw OperatorException.usage(option + " " + when
-                    + ": write an instant like 2030-01-01T12:00:00Z, or how long from now, like 10m");
+            throw OperatorException.usage(option + " " + when + ": expected a timestamp such as 2030-01-01T12:00:00Z, or a duration such as 10m");
         }
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "register",
         header = "Register an instance, so that it can vote.",
-        description = "%nThe node makes a key for the instance and keeps it; with --key it is yours.%n",
+        description = "%nThe node generates and stores a key for the instance. Use --key to register your own key" + " instead.%n",
         footer = {
             "",
             "Examples:",
@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
             "  quorate register sensor-2 --key keystore/sensor-2.json --chain genesis.json"
         })
 public final class RegisterCommand extends ClientCommand<Registered> {
-    @Parameters(paramLabel = "INSTANCE", description = "1 to 64 of A-Z a-z 0-9 . _ -")
+    @Parameters(paramLabel = "INSTANCE", description = "The instance id: 1 to 64 of A-Z a-z 0-9 . _ -")
     private String instance = "";
 
     @Mixin
@@ -39,7 +39,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
     }
 
     @Override
-    protected Registered ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Registered execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
             Operation operation = operation();
@@ -54,7 +54,7 @@ public final class RegisterCommand extends ClientCommand<Registered> {
         try {
             return new QuorumOperation.RegisterInstance(instance);
         } catch (IllegalArgumentException e) {
-            throw OperatorException.usage(e.getMessage() + ": \"" + instance + "\" is none");
+            throw OperatorException.usage(e.getMessage() + ": got \"" + instance + "\"");
         }
     }
 

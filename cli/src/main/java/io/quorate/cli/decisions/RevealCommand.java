@@ -27,10 +27,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate reveal}: ledger.md, Secret ballots. */
 @Command(
         name = "reveal",
-        header = "Reveal what an instance committed itself to.",
+        header = "Reveal an instance's committed vote in a secret ballot.",
         description =
-                "%nReads the vote and its nonce from the file that quorate commit made. Sends nothing before the commit"
-                        + " deadline, by the chain's time and by this machine's clock.%n",
+                "%nReads the vote and its nonce from the file that quorate commit wrote. Sends nothing" + " before the commit deadline has passed both in block time and on the local clock.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate reveal --instance sensor-1 --decision budget"})
 public final class RevealCommand extends ClientCommand<Changed> {
@@ -51,7 +50,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
     }
 
     @Override
-    protected Changed ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
         Optional<AccountClient> account = signing.account(client, terminal);
         ChainId chain =
@@ -60,10 +59,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
         ChainId committedOn = oldChain.map(file -> Chains.load(file).chain()).orElse(chain);
         BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
                 .orElseThrow(
-                        () -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance() + " on \""
-                                + ballot.decision() + "\" is kept in " + directory
-                                + ": it is where quorate commit ran (--ballots; after a restart of the chain, give --old-chain);"
-                                + " without its nonce a vote can't be revealed"));
+                        () -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance() + " on \"" + ballot.decision() + "\" found in " + directory + ": use the machine and --ballots directory of quorate commit, and pass" + " --old-chain after a chain restart; a vote cannot be revealed without its nonce"));
         requireCommitsEnded(
                 ballotFile,
                 account.isPresent()
@@ -104,8 +100,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
 
     private static OperatorException tooEarly(BlockTime deadline, long now) {
         return OperatorException.failure(
-                "TOO_EARLY: commits are taken for another " + SecretBallot.timeLeft(deadline, now) + ", until "
-                        + SecretBallot.shown(deadline) + "; nothing was sent");
+                "TOO_EARLY: the commit phase is open for another " + SecretBallot.timeLeft(deadline, now) + ", until " + SecretBallot.shown(deadline) + "; nothing was sent");
     }
 
     @Override

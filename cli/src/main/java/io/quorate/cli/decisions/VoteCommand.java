@@ -21,24 +21,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "vote",
         header = "Cast an instance's vote on a decision.",
-        description = "%nThe first vote opens the decision. The node signs with the key it made for the instance;"
-                + " with --key you do.%n",
+        description = "%nThe first vote opens the decision. The node signs with the key it generated for the instance;" + " use --key to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
 public final class VoteCommand extends ClientCommand<Voted> {
-    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "Who votes; registered.")
+    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "The registered instance that votes.")
     private String instance = "";
 
-    @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "What is decided.")
+    @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "The decision's topic.")
     private String decision = "";
 
-    @Option(names = "--value", required = true, paramLabel = "VALUE", description = "What the instance votes for.")
+    @Option(names = "--value", required = true, paramLabel = "VALUE", description = "The value to vote for.")
     private String value = "";
 
     @Option(
             names = "--total-instances",
             paramLabel = "N",
-            description = "How many may vote; the first vote fixes it, with 3 if not given.")
+            description = "Size of the electorate, fixed by the first vote. Default: 3.")
     private Optional<Integer> total = Optional.empty();
 
     @Mixin
@@ -49,7 +48,7 @@ public final class VoteCommand extends ClientCommand<Voted> {
     }
 
     @Override
-    protected Voted ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Voted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
             return voted(account.get()

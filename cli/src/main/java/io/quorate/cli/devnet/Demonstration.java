@@ -33,7 +33,7 @@ final class Demonstration {
     }
 
     void run() throws InterruptedException {
-        terminal.print("A decision, " + topic + ": which colour? Three may vote, each through a validator of its own;");
+        terminal.print("Decision " + topic + ": which colour? Three instances may vote, each through its own validator;");
         terminal.print("it is decided as soon as a majority, two of three, has voted.");
         for (int i = 0; i < INSTANCES; i++) {
             register(i);
@@ -44,8 +44,7 @@ final class Demonstration {
         for (ValidatorProcess validator : validators) {
             awaitResult(validator);
         }
-        terminal.print("Final on all " + validators.size() + ": nobody can change it any more, and every validator can"
-                + " prove it.");
+        terminal.print("Final on all " + validators.size() + ": the decision can no longer change, and every validator can prove it.");
     }
 
     /** The command that shows the decision while the validators run. */
@@ -135,7 +134,7 @@ final class Demonstration {
                 TimeUnit.MILLISECONDS.sleep(50);
             } else {
                 terminal.printf(
-                        "  %-9s says: %s, decided in block %s",
+                        "  %-9s result: %s, decided in block %s",
                         validator.name(),
                         result,
                         RpcClient.required(
@@ -144,7 +143,7 @@ final class Demonstration {
         }
         if (!result.equals("blue")) {
             throw OperatorException.failure(
-                    "the demonstration failed: " + validator.name() + " says \"" + result + "\"");
+                    "the demonstration failed: " + validator.name() + " reports \"" + result + "\"");
         }
     }
 }

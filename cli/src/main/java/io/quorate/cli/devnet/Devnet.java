@@ -56,7 +56,7 @@ final class Devnet implements AutoCloseable {
     /** Starts all validators, and returns when each of them answers. */
     void start(int count) throws InterruptedException {
         terminal.print("Starting " + count + (count == 1 ? " validator" : " validators") + "; data and logs are in "
-                + directory + (temporary ? ", deleted at the end (--keep keeps it)" : ""));
+                + directory + (temporary ? ", deleted on exit (unless --keep is set)" : ""));
         List<Identity> identities = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             identities.add(identity(i));
@@ -94,10 +94,10 @@ final class Devnet implements AutoCloseable {
                     validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl(), validator.log());
         }
         VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
-        long liars = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
-        long silent = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
+        long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
+        long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;
         terminal.print(
-                "They go on with " + silent + " of them stopped, and stay right with " + liars + " of them lying.");
+                "Crash faults tolerated: " + crashFaults + ". Byzantine faults tolerated: " + byzantineFaults + ".");
         terminal.print("");
     }
 
@@ -132,17 +132,17 @@ final class Devnet implements AutoCloseable {
                 return name;
             }
         }
-        Genesis model = Chains.load("local");
+        Genesis template = Chains.load("local");
         Genesis genesis = new Genesis(
-                        model.chain(),
+                        template.chain(),
                         "devnet-" + identities.size(),
                         true,
-                        model.time(),
+                        template.time(),
                         votes.id(),
-                        model.delta(),
-                        model.blockInterval(),
-                        model.epochDuration(),
-                        SchemeOption.widened(model.limits(), votes),
+                        template.delta(),
+                        template.blockInterval(),
+                        template.epochDuration(),
+                        SchemeOption.widened(template.limits(), votes),
                         identities.stream().map(Identity::member).toList())
                 .withModules(modules.specs());
         byte[] bytes = GenesisFile.write(genesis);
@@ -150,7 +150,7 @@ final class Devnet implements AutoCloseable {
         Path file = directory.resolve("genesis.json");
         if (Files.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
             throw OperatorException.usage(directory
-                    + " holds a chain with other validators, modules or settings: choose another --base-path");
+                    + " contains a chain with different validators, modules or settings: choose another" + " --base-path");
         }
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
         terminal.print("  genesis   " + file);
@@ -162,7 +162,7 @@ final class Devnet implements AutoCloseable {
         return closed;
     }
 
-    /** Messages about validators that have exited by themselves. Each is returned once. */
+    /** Messages about validators that have exited unexpectedly. Each is returned once. */
     List<String> exitMessages() {
         List<String> lines = new ArrayList<>();
         for (ValidatorProcess validator : validators) {
@@ -171,14 +171,14 @@ final class Devnet implements AutoCloseable {
         return isClosed() ? List.of() : lines;
     }
 
-    /** Whether all validators have exited by themselves. */
+    /** Whether all validators have exited unexpectedly. */
     boolean allExited() {
         return validators.stream().noneMatch(ValidatorProcess::isAlive) && !isClosed();
     }
 
     /**
-     * Stops all validators, by force if needed. Deletes the temporary directory, unless a validator had exited by
-     * itself.
+     * Stops all validators, by force if needed. Deletes the temporary directory, unless a validator had exited
+     * unexpectedly.
      */
     @Override
     public void close() {
@@ -188,7 +188,7 @@ final class Devnet implements AutoCloseable {
             }
             closed = true;
         }
-        // The user may want the log of a validator that exited by itself.
+        // The user may want the log of a validator that exited unexpectedly.
         boolean delete = temporary && validators.stream().allMatch(ValidatorProcess::isAlive);
         validators.forEach(ValidatorProcess::requestStop);
         validators.forEach(ValidatorProcess::awaitStop);

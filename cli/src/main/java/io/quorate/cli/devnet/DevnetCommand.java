@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator is a process of its own. An example decision is voted on and decided; then a live view"
-                    + " runs until Ctrl-C, which ends all of them.",
+            "Each validator runs in its own process. After an example decision, a live view runs until" + " Ctrl-C stops all validators.",
             ""
         },
         sortOptions = false,
@@ -37,19 +36,19 @@ public final class DevnetCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--validators", paramLabel = "N", defaultValue = "3", description = "How many. Default: 3.")
+    @Option(names = "--validators", paramLabel = "N", defaultValue = "3", description = "Number of validators. Default: 3.")
     private int validators = 3;
 
     @Option(
             names = "--base-path",
             paramLabel = "DIR",
-            description = "Where they keep their data, and find it again. Default: a temporary directory.")
+            description = "Data directory, reused across runs. Default: a temporary directory.")
     private Optional<Path> basePath = Optional.empty();
 
-    @Option(names = "--keep", description = "Keep the temporary directory at the end.")
+    @Option(names = "--keep", description = "Keep the temporary directory on exit.")
     private boolean keep;
 
-    @Option(names = "--exit-after-demo", description = "End when the example decision is final on all validators.")
+    @Option(names = "--exit-after-demo", description = "Exit when the example decision is final on all validators.")
     private boolean exitAfterDemo;
 
     @Mixin
@@ -65,10 +64,10 @@ public final class DevnetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (validators < 1 || validators > MAX_VALIDATORS) {
-            throw OperatorException.usage("--validators " + validators + ": give a number from 1 to " + MAX_VALIDATORS);
+            throw OperatorException.usage("--validators " + validators + ": must be between 1 and " + MAX_VALIDATORS);
         }
         if (keep && basePath.isPresent()) {
-            throw OperatorException.usage("--keep is for the temporary directory; what is in --base-path stays anyway");
+            throw OperatorException.usage("--keep cannot be combined with --base-path, which is never deleted");
         }
         SignatureScheme scheme = votes.scheme();
         Path directory = directory();
@@ -80,7 +79,7 @@ public final class DevnetCommand implements Callable<Integer> {
             Demonstration demonstration = new Demonstration(terminal, devnet.validators());
             demonstration.run();
             if (!exitAfterDemo) {
-                terminal.print("Look for yourself: " + demonstration.showCommand());
+                terminal.print("Inspect it with: " + demonstration.showCommand());
                 terminal.print("");
                 new LiveTable(terminal, devnet).run();
             }
@@ -92,6 +91,6 @@ public final class DevnetCommand implements Callable<Integer> {
         return basePath.map(path -> FileErrors.explain(
                         "cannot use base path " + path, () -> Files.createDirectories(path.toAbsolutePath())))
                 .orElseGet(() -> FileErrors.explain(
-                        "cannot make a temporary directory", () -> Files.createTempDirectory("quorate-devnet-")));
+                        "cannot create a temporary directory", () -> Files.createTempDirectory("quorate-devnet-")));
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
  * UDP port of the same number, and skips ports for which another process does that. Thread-safe.
  */
 public final class FreePorts implements AutoCloseable {
-    private static final int TRIES = 1_000;
+    private static final int MAX_ATTEMPTS = 1_000;
 
     private final List<DatagramSocket> reservations = new ArrayList<>();
 
@@ -26,15 +26,15 @@ public final class FreePorts implements AutoCloseable {
      * @throws OperatorException if a thousand ports in a row are taken
      */
     public synchronized int from(int first) {
-        for (int port = first; port < first + TRIES && port <= 65_535; port++) {
+        for (int port = first; port < first + MAX_ATTEMPTS && port <= 65_535; port++) {
             if (reserve(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
                 return port;
             }
         }
-        throw OperatorException.failure("no port from " + first + " on is free: end what uses them");
+        throw OperatorException.failure("no free port found starting at " + first + ": stop the processes that use them");
     }
 
-    /** The reservation comes first: a look at the TCP port must not get in the way of a node that it is reserved for. */
+    /** Reserves first, so that probing the TCP port cannot interfere with a node that holds the reservation. */
     private boolean reserve(InetSocketAddress address) {
         try {
             reservations.add(new DatagramSocket(address));

@@ -39,8 +39,7 @@ final class LiveTable {
 
     /** Runs until the devnet is closed or the thread is interrupted. */
     void run() throws InterruptedException {
-        terminal.print("Ctrl-C ends all validators. The dashboard: http://"
-                + devnet.validators().get(0).rpcAddress() + "/ (each one has its own, at its RPC address)");
+        terminal.print("Press Ctrl-C to stop all validators. Dashboard: http://" + devnet.validators().get(0).rpcAddress() + "/ (each validator serves one at its RPC address)");
         terminal.print("");
         for (int round = 0; !devnet.isClosed(); round++) {
             for (String line : devnet.exitMessages()) {

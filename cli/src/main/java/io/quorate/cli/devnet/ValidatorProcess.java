@@ -24,14 +24,14 @@ import java.util.regex.Pattern;
 /** A validator in a child process, which ends when this process ends. */
 final class ValidatorProcess {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final long STOP_SECONDS = 8;
+    private static final long STOP_TIMEOUT_SECONDS = 8;
     private static final int TAIL_BYTES = 4096;
     /** More than a node logs before it starts to serve. */
     private static final int LOG_BYTES = 64 * 1024;
 
     private static final Pattern METRICS = Pattern.compile("serving metrics on http://(\\S+)/metrics");
 
-    /** The metrics port is not among them: a node takes the next free one by itself, and its log names it. */
+    /** Excludes the metrics port: a node picks the next free one and logs it. */
     record Ports(int peers, int rpc) {}
 
     private final String name;
@@ -135,17 +135,17 @@ final class ValidatorProcess {
                 throw OperatorException.failure(dead.get());
             }
             // Another process may have taken the port in the meantime, and would answer instead.
-            if (serves() && answers()) {
+            if (isListening() && isResponding()) {
                 return;
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
         throw OperatorException.failure(
-                name + " does not answer after " + START_TIMEOUT.toSeconds() + " s: see " + log);
+                name + " did not respond within " + START_TIMEOUT.toSeconds() + " s: see " + log);
     }
 
     /** Whether the log says that all ports are open. The metrics port is the last. */
-    private boolean serves() {
+    private boolean isListening() {
         Matcher line = METRICS.matcher(read(logStart, LOG_BYTES).orElse(""));
         if (line.find()) {
             metricsAddress = line.group(1);
@@ -153,7 +153,7 @@ final class ValidatorProcess {
         return !metricsAddress.isEmpty();
     }
 
-    private boolean answers() throws InterruptedException {
+    private boolean isResponding() throws InterruptedException {
         try {
             var unused = client.tryCall("consensus.state", Json.object(), ConsensusReport.class);
             return true;
@@ -162,14 +162,13 @@ final class ValidatorProcess {
         }
     }
 
-    /** A message if the validator has exited by itself. Returned only once. */
+    /** A message if the validator has exited unexpectedly. Returned only once. */
     Optional<String> exitMessage() {
         if (exitReported || process.isAlive()) {
             return Optional.empty();
         }
         exitReported = true;
-        return Optional.of(name + " stopped with exit status " + process.exitValue() + "; its last line was: "
-                + lastLine() + " (log: " + log + ")");
+        return Optional.of(name + " stopped with exit status " + process.exitValue() + "; last log line: " + lastLine() + " (log: " + log + ")");
     }
 
     private String lastLine() {
@@ -178,13 +177,13 @@ final class ValidatorProcess {
                         .filter(line -> !line.isBlank())
                         .reduce((earlier, later) -> later)
                         .orElse("nothing"))
-                .orElse("unknown, for the log can't be read");
+                .orElse("unknown (cannot read the log)");
     }
 
-    private Optional<String> read(long from, int most) {
+    private Optional<String> read(long from, int maxBytes) {
         try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
             file.seek(from);
-            byte[] part = new byte[most];
+            byte[] part = new byte[maxBytes];
             int length = Math.max(0, file.read(part));
             return Optional.of(new String(part, 0, length, StandardCharsets.UTF_8));
         } catch (IOException e) {
@@ -199,7 +198,7 @@ final class ValidatorProcess {
     /** Waits until the process has ended, and kills it after a timeout. */
     void awaitStop() {
         try {
-            if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {

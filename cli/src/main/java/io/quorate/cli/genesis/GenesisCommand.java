@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate genesis}: creates and shows genesis files. */
 @Command(
         name = "genesis",
-        header = "Make and show chain specifications.",
+        header = "Create and show genesis files.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  quorate genesis show local4", "  quorate genesis new --development 4 > four.json"
         })
@@ -54,10 +54,10 @@ public record GenesisCommand(Terminal terminal) {
 
     @Command(
             name = "new",
-            header = "Write a chain specification.",
+            header = "Create a genesis file.",
             sortOptions = false,
             description =
-                    "%nEach validator is given by its public keys: see quorate key generate and quorate key inspect.%n",
+                    "%nEach validator is specified by its public keys: see quorate key generate and" + " quorate key inspect.%n",
             footer = {
                 "",
                 "Examples:",
@@ -65,41 +65,40 @@ public record GenesisCommand(Terminal terminal) {
                 "  quorate genesis new --name four --development 4"
             })
     int create(
-            @Option(names = "--name", defaultValue = "local", paramLabel = "NAME", description = "Of the chain.")
+            @Option(names = "--name", defaultValue = "local", paramLabel = "NAME", description = "Name of the chain.")
                     String name,
             @Mixin MemberOptions validators,
             @Option(
                             names = "--development",
                             paramLabel = "N",
-                            description = "A development chain of the first N (1 to 6) public keys: alice, bob, ...")
+                            description = "Create a development chain with the first N (1 to 6) development keys:" + " alice, bob, ...")
                     Optional<Integer> development,
             @Mixin SchemeOption votes,
             @Mixin NewModuleOptions modules,
-            @Option(names = "--time", paramLabel = "TIME", description = "Of the genesis block. Default: now.")
+            @Option(names = "--time", paramLabel = "TIME", description = "Time of the genesis block. Default: now.")
                     Optional<String> time,
-            @Option(names = "--delta", defaultValue = "250ms", description = "Bound on delivery. Default: 250ms.")
+            @Option(names = "--delta", defaultValue = "250ms", description = "Assumed bound on message delay. Default: 250ms.")
                     String delta,
-            @Option(names = "--block-interval", defaultValue = "1s", description = "Of idle blocks. Default: 1s.")
+            @Option(names = "--block-interval", defaultValue = "1s", description = "Block interval when idle. Default: 1s.")
                     String interval,
             @Option(
                             names = "--epoch-duration",
                             paramLabel = "DURATION",
-                            description = "The validators change only between epochs. Default: " + EPOCH
-                                    + "; 20s for development.")
+                            description = "Epoch length; the validator set changes only between epochs. Default: " + EPOCH + "; 20s for development.")
                     Optional<String> epoch,
             @Option(
                             names = "--max-block-bytes",
                             paramLabel = "N",
-                            description = "Default: " + MAX_BLOCK_BYTES + ", or more if the scheme needs it.")
+                            description = "Maximum block size. Default: " + MAX_BLOCK_BYTES + ", or more if the scheme needs it.")
                     Optional<Integer> maxBytes,
-            @Option(names = "--max-block-transactions", defaultValue = "5000", description = "Default: 5000.")
+            @Option(names = "--max-block-transactions", defaultValue = "5000", description = "Maximum transactions per block. Default: 5000.")
                     int maxTransactions,
             @Option(
                             names = "--max-block-operations",
                             defaultValue = "" + BlockLimits.DEFAULT_OPERATIONS,
-                            description = "Default: " + BlockLimits.DEFAULT_OPERATIONS + ".")
+                            description = "Maximum operations per block. Default: " + BlockLimits.DEFAULT_OPERATIONS + ".")
                     int maxOperations,
-            @Option(names = "--out", paramLabel = "FILE", description = "A new file. Default: standard output.")
+            @Option(names = "--out", paramLabel = "FILE", description = "Output file; must not exist. Default: standard output.")
                     Optional<Path> out) {
         boolean forDevelopment = development.isPresent();
         SignatureScheme scheme = votes.scheme();
@@ -108,7 +107,7 @@ public record GenesisCommand(Terminal terminal) {
         members.addAll(validators.members());
         if (members.isEmpty()) {
             throw OperatorException.usage(
-                    "genesis new: a chain needs validators: give --validator, or --development N");
+                    "genesis new: no validators specified: pass --validator or --development N");
         }
         Genesis genesis = new Genesis(
                         new ChainId(Hash.ZERO),
@@ -132,7 +131,7 @@ public record GenesisCommand(Terminal terminal) {
         }
         FileErrors.explain(
                 "cannot write " + out.get(), () -> Files.write(out.get(), bytes, StandardOpenOption.CREATE_NEW));
-        terminal.print("wrote " + out.get() + ": chain " + name + " of " + members.size()
+        terminal.print("wrote " + out.get() + ": chain " + name + " with " + members.size()
                 + (members.size() == 1 ? " validator" : " validators") + ", id " + chain);
         return 0;
     }
@@ -140,7 +139,7 @@ public record GenesisCommand(Terminal terminal) {
     private static List<Genesis.Member> developmentMembers(int count, SignatureScheme scheme) {
         DevelopmentKeys[] all = DevelopmentKeys.values();
         if (count < 1 || count > all.length) {
-            throw OperatorException.usage("--development: there are keys for 1 to " + all.length + " validators");
+            throw OperatorException.usage("--development: must be between 1 and " + all.length);
         }
         List<Genesis.Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -155,7 +154,7 @@ public record GenesisCommand(Terminal terminal) {
                     text.map(Instant::parse).orElseGet(() -> Instant.now().truncatedTo(ChronoUnit.SECONDS));
             return new BlockTime(time.toEpochMilli());
         } catch (DateTimeParseException | IllegalArgumentException e) {
-            throw OperatorException.usage("--time " + text.orElse("") + ": write it like 2025-01-01T00:00:00Z");
+            throw OperatorException.usage("--time " + text.orElse("") + ": expected a time such as 2025-01-01T00:00:00Z");
         }
     }
 
@@ -165,7 +164,7 @@ public record GenesisCommand(Terminal terminal) {
 
     @Command(
             name = "show",
-            header = "Check a chain specification and show what it says.",
+            header = "Validate and show a genesis file.",
             footer = {"", "Examples:", "  quorate genesis show local", "  quorate genesis show mine.json --json"})
     int show(
             @Parameters(paramLabel = "CHAIN", description = "dev, local, local4, local4-pq or a file.") String chain,
@@ -194,12 +193,10 @@ public record GenesisCommand(Terminal terminal) {
         terminal.print("timing      delta " + Durations.format(genesis.delta()) + ", block interval "
                 + Durations.format(genesis.blockInterval()) + ", epoch " + Durations.format(genesis.epochDuration()));
         terminal.print("blocks      at most " + genesis.limits());
-        terminal.print("power       " + total + "; a quorum is " + total.leastQuorum() + "; liars with "
-                + total.toleratedByzantine() + " or less together do no harm");
+        terminal.print("power       " + total + ", quorum " + total.leastQuorum() + ", Byzantine power tolerated " + total.toleratedByzantine());
         Staking staking = genesis.staking();
-        terminal.print("faults      equivocation " + percent(staking.equivocationPenalty()) + ", invalid proposal "
-                + percent(staking.invalidProposalPenalty()) + " of the stake");
-        terminal.print("leading     by stake" + (staking.reputation() ? " x reputation" : "")
+        terminal.print("penalties   equivocation " + percent(staking.equivocationPenalty()) + ", invalid proposal " + percent(staking.invalidProposalPenalty()) + " of the stake");
+        terminal.print("leaders     weighted by stake" + (staking.reputation() ? " x reputation" : "")
                 + (staking.age() ? " x age" : ""));
         for (ModuleSpec module : genesis.modules()) {
             terminal.printf(

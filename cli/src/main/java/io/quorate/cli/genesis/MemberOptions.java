@@ -13,7 +13,7 @@ public final class MemberOptions {
     @Option(
             names = "--validator",
             paramLabel = "NAME=CONSENSUSKEY,ACCOUNTKEY[,STAKE]",
-            description = "One validator; give it once for each. The stake is 100 if not given.")
+            description = "A validator. May be repeated. Default stake: 100.")
     private List<String> texts = new ArrayList<>();
 
     public List<Genesis.Member> members() {
@@ -32,9 +32,8 @@ public final class MemberOptions {
                         new VotingPower(parts.length == 3 ? Long.parseLong(parts[2]) : DevelopmentMembers.STAKE));
             }
         } catch (IllegalArgumentException e) {
-            throw OperatorException.usage("--validator " + named[0] + ": bad key or stake: " + e.getMessage());
+            throw OperatorException.usage("--validator " + named[0] + ": invalid key or stake: " + e.getMessage());
         }
-        throw OperatorException.usage("--validator " + text
-                + ": write it as NAME=CONSENSUSKEY,ACCOUNTKEY or NAME=CONSENSUSKEY,ACCOUNTKEY,STAKE");
+        throw OperatorException.usage("--validator " + text + ": expected NAME=CONSENSUSKEY,ACCOUNTKEY or NAME=CONSENSUSKEY,ACCOUNTKEY,STAKE");
     }
 }

@@ -47,8 +47,8 @@ import picocli.CommandLine.Option;
         header = "Write keys, genesis and configuration for validators on several machines.",
         description = {
             "",
-            "Each machine gets one of the directories, and no other. On it: quorate --config node.toml",
-            "All on this machine: docker compose up",
+            "Copy only its own directory to each machine, and run there: quorate --config node.toml",
+            "To run all validators locally: docker compose up",
             ""
         },
         sortOptions = false,
@@ -69,10 +69,10 @@ public final class TestnetCommand implements Callable<Integer> {
             names = "--validators",
             required = true,
             paramLabel = "N",
-            description = "How many: 1 to " + MAX_VALIDATORS + ".")
+            description = "Number of validators, 1 to " + MAX_VALIDATORS + ".")
     private int count;
 
-    @Option(names = "--output", required = true, paramLabel = "DIR", description = "Must not exist yet.")
+    @Option(names = "--output", required = true, paramLabel = "DIR", description = "Output directory; must not exist.")
     private Path output = Path.of("");
 
     @Option(
@@ -80,17 +80,17 @@ public final class TestnetCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "HOST",
             description =
-                    "Where each is reached: addresses or names. Default: the services' names in the compose file.")
+                    "Address or host name of each validator. Default: the service names in the compose file.")
     private List<String> hosts = List.of();
 
-    @Option(names = "--name", defaultValue = "testnet", paramLabel = "NAME", description = "Of the chain.")
+    @Option(names = "--name", defaultValue = "testnet", paramLabel = "NAME", description = "Name of the chain.")
     private String name = "testnet";
 
     @Option(
             names = "--epoch-duration",
             paramLabel = "DURATION",
             defaultValue = GenesisCommand.EPOCH,
-            description = "The validators change only between epochs. Default: ${DEFAULT-VALUE}.")
+            description = "Epoch length; the validator set changes only between epochs. Default: ${DEFAULT-VALUE}.")
     private String epoch = GenesisCommand.EPOCH;
 
     @Mixin
@@ -134,26 +134,23 @@ public final class TestnetCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
         }
-        terminal.print("wrote chain " + name + " of " + count + " validators to " + output
-                + ": copy each machine its own of "
-                + machines.get(0).name() + " to " + machines.get(count - 1).name()
-                + " and run there: quorate --config node.toml");
+        terminal.print("wrote chain " + name + " with " + count + " validators to " + output + ": copy each of the directories " + machines.get(0).name() + " to " + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         return 0;
     }
 
     private List<Machine> machines() {
         if (count < 1 || count > MAX_VALIDATORS) {
-            throw OperatorException.usage("--validators: give 1 to " + MAX_VALIDATORS);
+            throw OperatorException.usage("--validators: must be between 1 and " + MAX_VALIDATORS);
         }
         if (!hosts.isEmpty() && hosts.size() != count) {
             throw OperatorException.usage(
-                    "--hosts names " + hosts.size() + " hosts for " + count + " validators: give one for each");
+                    "--hosts lists " + hosts.size() + " hosts for " + count + " validators: specify one per validator");
         }
         if (hosts.stream().distinct().count() < hosts.size()) {
-            throw OperatorException.usage("--hosts names a host twice: each validator needs one of its own");
+            throw OperatorException.usage("--hosts has a duplicate: each validator needs its own host");
         }
         if (Files.exists(output)) {
-            throw OperatorException.usage("--output " + output + " exists: choose a directory that does not");
+            throw OperatorException.usage("--output " + output + " already exists: choose a new directory");
         }
         SignatureScheme scheme = votes.scheme();
         List<Machine> machines = new ArrayList<>();
@@ -169,7 +166,7 @@ public final class TestnetCommand implements Callable<Integer> {
         }
         for (Machine machine : machines) {
             OperatorException.check(
-                    "--hosts: " + machine.host() + " is no host: ", () -> Multiaddr.parse(machine.address()));
+                    "--hosts: " + machine.host() + " is not a valid host: ", () -> Multiaddr.parse(machine.address()));
         }
         return machines;
     }
@@ -238,7 +235,7 @@ public final class TestnetCommand implements Callable<Integer> {
         // Only the current user can read the directories, so the containers run as that user.
         String user = Files.getAttribute(output, "unix:uid") + ":" + Files.getAttribute(output, "unix:gid");
         StringBuilder text =
-                new StringBuilder("# All of them on one machine, from the image quorate (docker build -t quorate .):"
+                new StringBuilder("# Runs all validators on one machine, from the image quorate (docker build -t quorate .):"
                         + " docker compose up\n"
                         + "# RPC and metrics are published on this machine's loopback only. Commands that act with a"
                         + " node's keys take\n"

@@ -40,10 +40,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "key",
         addMethodSubcommands = false,
-        header = "Make, show, import and export keys.",
+        header = "Generate, show, import and export keys.",
         synopsisSubcommandLabel = "COMMAND",
         description =
-                "%nKeys are in DIR/keystore, one file each. The node's own are named node, validator and account.%n",
+                "%nKeys are in DIR/keystore, one file each. The node's own keys are named node," + " validator and account.%n",
         footer = {
             "",
             "Examples:",
@@ -53,14 +53,16 @@ import picocli.CommandLine.Option;
 public final class KeyCommand {
     private static final int MAX_SEED_FILE_BYTES = 4096;
 
-    // Not a record: picocli calls toString, and a record takes 30 ms to make its own.
+    // Not a record: picocli calls toString, which takes 30 ms to bootstrap for a record.
     private final Terminal terminal;
 
     public KeyCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    /** The command with this subcommand, or with all if there is no such one. To build all takes longer than to run one. */
+    /**
+     * The command with only this subcommand, or with all if it is unknown. Building all takes longer than running one.
+     */
     public CommandSpec specification(String wanted) {
         Map<String, Object> subcommands = new LinkedHashMap<>();
         CommandLine.getCommandMethods(KeyCommand.class, null)
@@ -84,10 +86,10 @@ public final class KeyCommand {
         @Option(
                 names = "--passphrase-file",
                 paramLabel = "FILE",
-                description = "Its first line is the passphrase. Else QUORATE_PASSPHRASE, else you are asked.")
+                description = "File with the passphrase on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
         private Optional<Path> passphraseFile = Optional.empty();
 
-        @Option(names = "--no-passphrase", description = "Not encrypted: for development chains only.")
+        @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")
         private boolean withoutPassphrase;
 
         Keystore keystore() {
@@ -105,7 +107,7 @@ public final class KeyCommand {
 
     @Command(
             name = "generate",
-            header = "Make a key and keep it.",
+            header = "Generate a key and store it in the keystore.",
             footer = {"", "Example:", "  quorate key generate --purpose validator --base-path /var/lib/quorate"})
     int generate(
             @Mixin KeystoreOptions keystore,
@@ -120,7 +122,7 @@ public final class KeyCommand {
 
     @Command(
             name = "import",
-            header = "Keep a key whose secret seed is in a file.",
+            header = "Import a key from a file with its secret seed.",
             footer = {"", "Example:", "  quorate key import --purpose node --base-path DIR --in seed.hex"})
     int importKey(
             @Mixin KeystoreOptions keystore,
@@ -132,7 +134,7 @@ public final class KeyCommand {
                             names = "--in",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Holds the seed as hexadecimal digits: 64 for an Ed25519 key.")
+                            description = "File with the seed as hexadecimal digits: 64 for an Ed25519 key.")
                     Path file,
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         SignatureScheme scheme = scheme(purpose, votes);
@@ -143,8 +145,7 @@ public final class KeyCommand {
             return store(keystore, name.orElse(purpose.id()), entry, json);
         } catch (IllegalArgumentException e) {
             // Without the cause, whose message may contain a part of the secret.
-            throw OperatorException.failure(file + " holds no seed: it takes " + 2 * scheme.seedLength()
-                    + " hexadecimal digits and nothing else");
+            throw OperatorException.failure(file + " does not contain a valid seed: expected exactly " + 2 * scheme.seedLength() + " hexadecimal digits");
         }
     }
 
@@ -152,7 +153,7 @@ public final class KeyCommand {
     private static SignatureScheme scheme(KeyPurpose purpose, SchemeOption votes) {
         SignatureScheme scheme = votes.scheme();
         if (purpose == KeyPurpose.NODE && scheme != SignatureSchemes.ed25519()) {
-            throw OperatorException.usage("a node key is always of ed25519: leave out --scheme");
+            throw OperatorException.usage("node keys always use ed25519: omit --scheme");
         }
         return purpose == KeyPurpose.VALIDATOR ? scheme : scheme.newest();
     }
@@ -242,14 +243,13 @@ public final class KeyCommand {
     int inspect(
             @Mixin DevelopmentKeyOptions development,
             @Mixin SchemeOption votes,
-            @Option(names = "--base-path", paramLabel = "DIR", description = "Of the node with this base path.")
+            @Option(names = "--base-path", paramLabel = "DIR", description = "The node's base path.")
                     Optional<Path> basePath,
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         Optional<DevelopmentKeys> keys = development.get();
         if (keys.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage(
-                    "key inspect: give either --base-path or one of --alice, --bob, --charlie, --dave, --eve,"
-                            + " --ferdie");
+                    "key inspect: specify either --base-path or one of --alice, --bob, --charlie," + " --dave, --eve, --ferdie");
         }
         ObjectNode shown = Json.object();
         if (keys.isPresent()) {
@@ -286,7 +286,7 @@ public final class KeyCommand {
             Optional<PublicKey> validator,
             Optional<PublicKey> account,
             String scheme) {
-        // The node makes its own key when it first starts.
+        // The node generates its own key when it first starts.
         node.ifPresent(key -> shown.put("peerId", PeerIds.of(key).text()).put("nodePublicKey", key.toHex()));
         validator.ifPresent(key -> shown.put("validatorPublicKey", key.toHex()));
         shown.put("scheme", scheme);
@@ -301,19 +301,18 @@ public final class KeyCommand {
             @Mixin KeystoreOptions keystore,
             @Option(names = "--name", required = true, paramLabel = "NAME", description = "The key file's name.")
                     String name,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path file) {
         KeyEntry entry;
         try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, false)) {
             entry = keystore.keystore()
                     .load(name, keystorePassphrase.passphrase())
-                    .orElseThrow(() -> OperatorException.failure("there is no key " + name + ": see quorate key list"));
+                    .orElseThrow(() -> OperatorException.failure("key " + name + " not found: see quorate key list"));
         }
         String seed = HexFormat.of().formatHex(entry.seed()) + "\n";
         FileErrors.explain(
                 "cannot write " + file, () -> PrivateFile.write(file, seed.getBytes(StandardCharsets.US_ASCII)));
-        terminal.print("wrote the secret seed of " + entry.purpose().id() + " key " + name + " to " + file
-                + ": whoever reads it is you");
+        terminal.print("wrote the secret seed of " + entry.purpose().id() + " key " + name + " to " + file + ": anyone who can read it can sign with this key");
         return 0;
     }
 }

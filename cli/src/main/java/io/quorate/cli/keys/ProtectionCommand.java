@@ -40,11 +40,11 @@ import picocli.CommandLine.Option;
 /** {@code quorate key protection}: moves a validator's signing history from one machine to another. */
 @Command(
         name = "protection",
-        header = "Move what a validator has signed to another machine, so that it never signs the contrary.",
+        header = "Manage a validator's signing history, which prevents double signing.",
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "Stop the old node for good, export, move the keys and the file, import, start the new node.",
+            "To move a validator: stop the old node permanently, export, copy the keys and the file," + " import, and start the new node.",
             ""
         },
         footer = {
@@ -77,7 +77,7 @@ record ProtectionCommand(Terminal terminal) {
 
         void requireJournal() {
             if (!FileSigningJournal.isIn(basePath())) {
-                throw OperatorException.failure("there is no signing journal in " + basePath() + ": check --base-path");
+                throw OperatorException.failure("no signing journal in " + basePath() + ": check --base-path");
             }
         }
 
@@ -122,7 +122,7 @@ record ProtectionCommand(Terminal terminal) {
 
     @Command(
             name = "export",
-            header = "Write what this validator signed to a new file.",
+            header = "Export this validator's signing history to a new file.",
             footer = {
                 "",
                 "Example:",
@@ -130,20 +130,19 @@ record ProtectionCommand(Terminal terminal) {
             })
     int exportHistory(
             @Mixin JournalOptions options,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path file) {
         options.requireJournal();
         ProtectionFile history = options.history();
         String json = CliJson.pretty(history.toJson()) + "\n";
         FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json, StandardOpenOption.CREATE_NEW));
-        terminal.print("wrote what was signed up to round " + history.highest() + " to " + file
-                + ": never start this base path again, or export anew when it has stopped");
+        terminal.print("exported the signing history up to round " + history.highest() + " to " + file + ": do not start this node again; if you do, stop it and export again");
         return 0;
     }
 
     @Command(
             name = "import",
-            header = "Take over what a validator signed elsewhere, so that this base path never contradicts it.",
+            header = "Import a signing history, so that this node never signs a conflicting vote.",
             footer = {
                 "",
                 "Example:",
@@ -151,32 +150,26 @@ record ProtectionCommand(Terminal terminal) {
             })
     int importHistory(
             @Mixin JournalOptions options,
-            @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
+            @Option(names = "--in", required = true, paramLabel = "FILE", description = "The exported file.")
                     Path file) {
         ProtectionFile history = read(file);
         if (!history.chain().equals(options.chainId())) {
-            throw OperatorException.failure(file + " is of chain " + history.chain() + ", not " + options.chainId()
-                    + ": give the --chain that it was exported from");
+            throw OperatorException.failure(file + " belongs to chain " + history.chain() + ", not " + options.chainId() + ": pass the --chain that it was exported from");
         }
         if (!Files.isDirectory(options.basePath())) {
-            throw OperatorException.failure("there is no base path " + options.basePath()
-                    + ": check --base-path, or make the validator's keys there first (quorate key import)");
+            throw OperatorException.failure("base path " + options.basePath() + " does not exist: check --base-path, or import the validator's keys there first (quorate key" + " import)");
         }
         Optional<PublicKey> own = options.validator();
         if (own.isPresent() && history.validator().isPresent() && !own.equals(history.validator())) {
-            throw OperatorException.failure(file + " is of validator key "
-                    + history.validator().get() + ", but the key in " + NodeKeys.directory(options.basePath()) + " is "
-                    + own.get() + ": move the key first, or take the right file");
+            throw OperatorException.failure(file + " belongs to validator key " + history.validator().get() + ", but the key in " + NodeKeys.directory(options.basePath()) + " is " + own.get() + ": move the key first, or use the correct file");
         }
         Optional<PublicKey> key = own.or(history::validator);
         if (key.isEmpty() && !history.signed().isEmpty()) {
-            throw OperatorException.failure("whose votes these are is in neither " + file + " nor a keystore of "
-                    + options.basePath() + ": move the validator's key there first (quorate key import)");
+            throw OperatorException.failure("no validator key found in " + file + " or in the keystore of " + options.basePath() + ": import the key first (quorate key import)");
         }
         key.ifPresent(signer -> checkSignatures(options.genesis(), signer, history, file));
         int votes = options.with((base, journal) -> merge(journal, options.history(journal::recover), history));
-        terminal.print("this base path signs nothing at or below round " + history.floor() + ", and took over " + votes
-                + " votes above it: it sends them again, and never contradicts them");
+        terminal.print("this node will not sign at or below round " + history.floor() + "; imported " + votes + " later votes, which it will resend and never contradict");
         return 0;
     }
 
@@ -185,8 +178,7 @@ record ProtectionCommand(Terminal terminal) {
         SignatureScheme scheme = Chains.votes(genesis);
         for (Vote vote : history.signed()) {
             if (!scheme.verify(signer, SigningBytes.of(genesis.chain(), vote.subject()), vote.signature())) {
-                throw OperatorException.failure(file + " holds a vote, " + vote.subject() + ", that validator key "
-                        + signer + " did not sign: export it anew");
+                throw OperatorException.failure(file + " contains a vote, " + vote.subject() + ", that validator key " + signer + " did not sign: export it again");
             }
         }
     }
@@ -208,24 +200,21 @@ record ProtectionCommand(Terminal terminal) {
 
     @Command(
             name = "resume",
-            header = "Let a silenced validator sign again, or forget what it signed in one round.",
+            header = "Resume signing after a duplicate key was detected, or discard the votes of one round.",
             description = {
                 "",
-                "A validator falls silent when another node runs with its key, until the next epoch. Stop that other node for"
-                        + " good, then resume this one.",
+                "A validator stops signing until the next epoch when another node uses its key. Stop the" + " other node permanently, then resume this one.",
                 "",
-                "With --round it forgets what it signed in that round, and may sign there anew. If others hold the old vote, the"
-                        + " two prove equivocation: the validator loses stake and is jailed for good. Use it only where the chain"
-                        + " stands still because this validator can vote neither way.",
+                "With --round, the validator discards its votes of that round and may sign there again." + " If other nodes have an old vote, the two prove equivocation: the validator is slashed" + " and jailed permanently. Use it only if the chain has halted because this validator" + " cannot vote either way.",
                 ""
             },
             footer = {"", "Example:", "  quorate key protection resume --base-path DIR --chain mine.json"})
     int resume(
             @Mixin JournalOptions options,
-            @Option(names = "--round", paramLabel = "EPOCH/VIEW", description = "The round to forget.")
+            @Option(names = "--round", paramLabel = "EPOCH/VIEW", description = "The round whose votes to discard.")
                     Optional<String> round) {
         options.requireJournal();
-        Optional<Round> forgotten = round.map(ProtectionCommand::round);
+        Optional<Round> discarded = round.map(ProtectionCommand::round);
         boolean silenced = options.with((base, journal) -> {
             List<Entry> kept = new ArrayList<>();
             boolean[] found = {false};
@@ -233,27 +222,25 @@ record ProtectionCommand(Terminal terminal) {
                 boolean silence = entry instanceof Entry.Silenced;
                 found[0] |= silence;
                 if (entry instanceof Entry.Floor floor
-                        && forgotten.filter(one -> !one.isAfter(floor.round())).isPresent()) {
-                    throw OperatorException.failure("this validator signs nothing up to round " + floor.round()
-                            + ", as the chain is past it: give the round that quorate status shows");
+                        && discarded.filter(one -> !one.isAfter(floor.round())).isPresent()) {
+                    throw OperatorException.failure("this validator cannot sign at or below round " + floor.round() + ", which the chain has passed: specify the round that quorate status shows");
                 }
                 boolean ofRound = entry instanceof Entry.Signed signed
-                        && forgotten.equals(Optional.of(signed.vote().subject().round()));
+                        && discarded.equals(Optional.of(signed.vote().subject().round()));
                 if (!ofRound && !silence) {
                     kept.add(entry);
                 }
             });
-            forgotten.ifPresent(one -> kept.add(new Entry.Resumed(one)));
+            discarded.ifPresent(one -> kept.add(new Entry.Resumed(one)));
             journal.replace(kept);
             return found[0];
         });
-        terminal.print(forgotten
-                .map(one -> "this validator forgot what it signed in round " + one
-                        + ", and may sign there anew unless the chain is past it")
+        terminal.print(discarded
+                .map(one -> "discarded the votes of round " + one + ": this validator may sign there again unless the chain has passed it")
                 .orElse(
                         silenced
-                                ? "this validator signs again once it is started"
-                                : "this validator was not silenced: nothing changed"));
+                                ? "this validator will resume signing when it is started"
+                                : "signing was not suspended: nothing changed"));
         return 0;
     }
 
@@ -266,7 +253,7 @@ record ProtectionCommand(Terminal terminal) {
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw OperatorException.usage("--round: '" + text + "' is no round: give epoch and view, as in 12/345");
+        throw OperatorException.usage("--round: invalid round '" + text + "': expected EPOCH/VIEW, such as 12/345");
     }
 
     private static ProtectionFile read(Path file) {
@@ -275,7 +262,7 @@ record ProtectionCommand(Terminal terminal) {
         } catch (IOException e) {
             throw OperatorException.failure("cannot read " + file + ": " + FileErrors.reason(e), e);
         } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(file + " is no signing history: " + e.getMessage());
+            throw OperatorException.failure(file + " is not a valid signing history: " + e.getMessage());
         }
     }
 }

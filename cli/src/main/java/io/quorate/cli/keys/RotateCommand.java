@@ -9,10 +9,9 @@ import picocli.CommandLine.Command;
 /** {@code quorate key rotate}: replaces the key of a running validator. */
 @Command(
         name = "rotate",
-        header = "Replace the key that a running validator votes with.",
+        header = "Rotate the consensus key of a running validator.",
         description = {
-            "%nThe node makes the new key, keeps it in its keystore, and votes with it from the next epoch on. Nothing"
-                    + " has to be moved or restarted. Back up the keystore afterwards.%n"
+            "%nThe node generates the new key, stores it in its keystore, and votes with it from the" + " next epoch on. No restart is needed. Back up the keystore afterwards.%n"
         },
         footer = {"", "Example:", "  quorate key rotate"})
 final class RotateCommand extends ClientCommand<Rotated> {
@@ -21,13 +20,12 @@ final class RotateCommand extends ClientCommand<Rotated> {
     }
 
     @Override
-    protected Rotated ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Rotated execute(RpcClient client, Terminal terminal) throws InterruptedException {
         return client.call("node.rotateKey", Rotated.class);
     }
 
     @Override
     protected void show(Rotated answer, Terminal terminal) {
-        terminal.show("final in block " + answer.height() + ": key " + answer.publicKey() + " votes from epoch "
-                + answer.epoch() + " on");
+        terminal.show("final in block " + answer.height() + ": key " + answer.publicKey() + " is active from epoch " + answer.epoch());
     }
 }

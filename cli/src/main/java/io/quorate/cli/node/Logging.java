@@ -56,9 +56,9 @@ final class Logging {
         Map<String, Level> levels = new TreeMap<>();
         // Libraries log only warnings and errors.
         levels.put(Logger.ROOT_LOGGER_NAME, Level.WARN);
-        // It warns of each peer that reads nothing, so strangers could fill the log.
+        // It warns about each peer that stops reading, so untrusted peers could fill the log.
         levels.put("io.netty.handler.ssl", Level.ERROR);
-        // It warns on machines without a network card, though random bytes serve it as well.
+        // It warns on machines without a network interface, although its random fallback is sufficient.
         levels.put("io.netty.util.internal.MacAddressUtil", Level.ERROR);
         levels.put("io.quorate", Level.toLevel(config.level()));
         levels.put("quorate", Level.toLevel(config.level()));

@@ -22,10 +22,10 @@ import picocli.CommandLine.Option;
 /** {@code quorate node}: runs a node. Each setting is an option. */
 @Command(
         name = "node",
-        header = "Run a node: a validator, or one that follows.",
+        header = "Run a validator or a full node.",
         customSynopsis = "quorate [node] [--alice|--bob|--charlie|--dave|--eve|--ferdie] [--validator] [OPTIONS]",
         sortOptions = false,
-        description = {"", "Layers: built-in defaults < --config TOML < environment (QUORATE_RPC_PORT) < options.", ""},
+        description = {"", "Precedence: built-in defaults < --config TOML < environment (QUORATE_RPC_PORT) < options.", ""},
         footer = {
             "",
             "Examples:",
@@ -45,7 +45,7 @@ public final class NodeCommand implements Callable<Integer> {
             description = "A TOML file with settings, named like the options; see config/node.example.toml.")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--print-config", description = "Show all settings and where each comes from, and end.")
+    @Option(names = "--print-config", description = "Print all settings with their sources, and exit.")
     private boolean printConfig;
 
     @Option(names = "--exit-with-parent", hidden = true, description = "Stop when standard input ends.")
@@ -126,7 +126,7 @@ public final class NodeCommand implements Callable<Integer> {
                 .toList();
         if (keys.size() > 1) {
             throw OperatorException.usage(
-                    "--" + String.join(" and --", keys) + " contradict each other: a node is one of them");
+                    "--" + String.join(" and --", keys) + " are mutually exclusive");
         }
         keys.forEach(id -> given.put(DEVELOPMENT_KEY, id));
         for (Setting<?> setting : Setting.all()) {

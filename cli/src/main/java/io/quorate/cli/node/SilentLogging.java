@@ -7,7 +7,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import org.slf4j.Logger;
 
 /**
- * Keeps logging off until {@link Logging} configures it for a node. By default Logback would print the debugging of
+ * Keeps logging off until {@link Logging} configures it for a node. By default Logback would print the debug output of
  * libraries, in commands and while a node reads its settings. Logback finds this class as a service.
  */
 public final class SilentLogging extends ContextAwareBase implements Configurator {

@@ -8,14 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits how often one statement logs a stack trace. A stranger who finds a bug could otherwise fill the disk with it.
+ * Limits how often one statement logs a stack trace. An attacker who finds a bug could otherwise fill the disk with it.
  * Thread-safe.
  */
 final class StackTraceLimit extends Filter<ILoggingEvent> {
     static final int MAX_PER_MINUTE = 10;
     private static final long MINUTE_MS = 60_000;
 
-    /** By the message before its arguments are filled in. */
+    /** Keyed by message template. */
     private final Map<String, Integer> counts = new HashMap<>();
 
     private long minute;

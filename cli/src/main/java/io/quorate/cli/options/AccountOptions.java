@@ -20,16 +20,16 @@ public final class AccountOptions {
     @Mixin
     private final DevelopmentKeyOptions development = new DevelopmentKeyOptions();
 
-    @Option(names = "--base-path", paramLabel = "DIR", description = "Of the node with this base path.")
+    @Option(names = "--base-path", paramLabel = "DIR", description = "Use the keys in this base path.")
     private Optional<Path> basePath = Optional.empty();
 
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "Its first line is the passphrase. Else QUORATE_PASSPHRASE, else you are asked.")
+            description = "File with the passphrase on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
-    @Option(names = "--no-passphrase", description = "The keys are not encrypted: on development chains only.")
+    @Option(names = "--no-passphrase", description = "Use unencrypted keys. For development chains only.")
     private boolean withoutPassphrase;
 
     /** Whether any account was chosen. */
@@ -43,7 +43,7 @@ public final class AccountOptions {
                 .orElseGet(() -> load(KeyPurpose.ACCOUNT.id(), terminal));
     }
 
-    /** The key that votes. Development keys are made for the scheme; others have one. */
+    /** The consensus key. The scheme applies only to development keys. */
     public Signer validator(Terminal terminal, SignatureScheme votes) {
         return developmentKeys()
                 .map(keys -> keys.validator(votes).signer())
@@ -53,14 +53,14 @@ public final class AccountOptions {
     /** The keystore. Fails for development keys, which are in none. */
     Keystore keystore() {
         return keystore(basePath.orElseThrow(() -> OperatorException.usage(
-                "everybody knows the development keys, and no base path keeps them: give --base-path")));
+                "development keys are public and have no keystore: pass --base-path")));
     }
 
     /** The keystore under a base path, which must exist. */
     public static Keystore keystore(Path basePath) {
         Path directory = NodeKeys.directory(basePath);
         if (!Files.isDirectory(directory)) {
-            throw OperatorException.failure("there is no keystore " + directory + ": check --base-path");
+            throw OperatorException.failure("no keystore at " + directory + ": check --base-path");
         }
         return Keystore.open(directory);
     }
@@ -73,7 +73,7 @@ public final class AccountOptions {
         Optional<DevelopmentKeys> keys = development.get();
         if (keys.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage(
-                    "give either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie");
+                    "specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie");
         }
         return keys;
     }
@@ -83,7 +83,7 @@ public final class AccountOptions {
             return keystore()
                     .load(name, keystorePassphrase.passphrase())
                     .map(KeyEntry::signer)
-                    .orElseThrow(() -> OperatorException.failure("there is no key " + name + ": see quorate key list"));
+                    .orElseThrow(() -> OperatorException.failure("key " + name + " not found: see quorate key list"));
         }
     }
 }

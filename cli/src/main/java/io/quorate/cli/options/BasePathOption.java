@@ -22,7 +22,7 @@ public final class BasePathOption {
     /** Returns a base path in which a node has run. */
     public static Path existing(Path path) {
         if (!BasePath.isIn(path)) {
-            throw OperatorException.failure("there is no node's data in " + path + ": check --base-path");
+            throw OperatorException.failure("no node data in " + path + ": check --base-path");
         }
         return path;
     }

@@ -23,7 +23,7 @@ public record KeystorePassphrase(Optional<Passphrase> passphrase) implements Aut
         if (plain) {
             if (file.isPresent()) {
                 throw OperatorException.usage(
-                        "--no-passphrase and --passphrase-file contradict each other: give one of them");
+                        "--no-passphrase and --passphrase-file are mutually exclusive");
             }
             return new KeystorePassphrase(Optional.empty());
         }
@@ -34,17 +34,16 @@ public record KeystorePassphrase(Optional<Passphrase> passphrase) implements Aut
     private static Passphrase ask(Terminal terminal, boolean isNew) {
         Optional<Console> found = Optional.ofNullable(System.console());
         if (!terminal.interactive() || found.isEmpty()) {
-            throw OperatorException.usage("the key needs a passphrase: give --passphrase-file, set "
-                    + PassphraseSource.VARIABLE + ", or say --no-passphrase for a development chain");
+            throw OperatorException.usage("a passphrase is required: pass --passphrase-file, set " + PassphraseSource.VARIABLE + ", or use --no-passphrase for a development chain");
         }
         Console console = found.get();
         char[] first = read(console, "Passphrase: ");
         if (isNew) {
-            char[] second = read(console, "Again: ");
+            char[] second = read(console, "Confirm passphrase: ");
             boolean same = Arrays.equals(first, second);
             Arrays.fill(second, '\0');
             if (!same) {
-                throw OperatorException.usage("the two passphrases differ: try again");
+                throw OperatorException.usage("the passphrases do not match: try again");
             }
         }
         Passphrase passphrase = Passphrase.of(first);
@@ -55,7 +54,7 @@ public record KeystorePassphrase(Optional<Passphrase> passphrase) implements Aut
     private static char[] read(Console console, String prompt) {
         char[] typed = Optional.ofNullable(console.readPassword(prompt))
                 .orElseThrow(() -> OperatorException.usage("no passphrase was given"));
-        SystemText.check("what was typed", CharBuffer.wrap(typed));
+        SystemText.check("the input", CharBuffer.wrap(typed));
         return typed;
     }
 

@@ -64,7 +64,7 @@ public final class NewModuleOptions {
             for (ChainModule<?, ?, ?, ?> module : OperatorException.check("", jar::load)) {
                 String name = module.schema().name();
                 if (specs.stream().anyMatch(spec -> spec.name().equals(name))) {
-                    throw OperatorException.usage(jar.file() + ": the chain has a module named " + name + " already");
+                    throw OperatorException.usage(jar.file() + ": the chain already has a module named " + name);
                 }
                 specs.add(withSettings(jar.spec(module.schema()), module.schema()));
             }
@@ -73,7 +73,7 @@ public final class NewModuleOptions {
         for (String name : settings.keySet()) {
             if (!names.contains(name)) {
                 throw OperatorException.usage(
-                        "--module-settings: there is no module \"" + name + "\"; " + Nearest.hint(name, names));
+                        "--module-settings: unknown module \"" + name + "\"; " + Nearest.hint(name, names));
             }
         }
         return specs;

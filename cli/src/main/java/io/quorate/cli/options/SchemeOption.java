@@ -14,17 +14,15 @@ public final class SchemeOption {
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
-            description = "Of the chain's signatures: ed25519 (default), ml-dsa-65, falcon-1024, or"
-                    + " ed25519+ml-dsa-65 or ed25519+falcon-1024, where both must hold.")
+            description = "The chain's signature scheme: ed25519 (default), ml-dsa-65, falcon-1024, or the hybrids" + " ed25519+ml-dsa-65 and ed25519+falcon-1024, which require both signatures.")
     private String id = "ed25519";
 
     public SignatureScheme scheme() {
         return SignatureSchemes.byId(id)
-                .orElseThrow(() -> OperatorException.usage("--scheme: there is no scheme \"" + Nearest.shortened(id)
-                        + "\"; " + Nearest.hint(id, SignatureSchemes.IDS)));
+                .orElseThrow(() -> OperatorException.usage("--scheme: unknown scheme \"" + Nearest.shortened(id) + "\"; " + Nearest.hint(id, SignatureSchemes.IDS)));
     }
 
-    /** The limits, with as many more bytes as evidence of this scheme may take. */
+    /** The limits, with the block size raised if necessary to fit evidence of this scheme. */
     public static BlockLimits widened(BlockLimits limits, SignatureScheme scheme) {
         return new BlockLimits(
                 Math.max(limits.bytes(), Limits.accusation(scheme)), limits.transactions(), limits.operations());

@@ -18,7 +18,7 @@ public final class TrustedOption {
             names = "--trusted",
             paramLabel = "HEIGHT:ID",
             description =
-                    "A block that is known to be final: proofs must lead from it. Proofs from genesis alone trust the keys of every past quorum.")
+                    "A block that is known to be final: proofs must start from it. Proofs from genesis" + " alone trust the keys of every past quorum.")
     private Optional<String> text = Optional.empty();
 
     public Optional<Pin> pin() {
@@ -28,7 +28,7 @@ public final class TrustedOption {
     /** The verification of a node's receipts, if {@code --chain} was given. */
     public Optional<ReceiptTrust> receipts(Optional<String> chain) {
         if (chain.isEmpty() && text.isPresent()) {
-            throw OperatorException.usage("--trusted needs --chain: without it nothing is verified");
+            throw OperatorException.usage("--trusted requires --chain: without it nothing is verified");
         }
         return chain.map(name -> new ReceiptTrust(Chains.load(name), pin()));
     }
@@ -37,16 +37,14 @@ public final class TrustedOption {
     public static void requireIn(BlockStore store, Path path, Pin pin) {
         Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
         BlockHeader own = store.header(pin.height())
-                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height()
-                        + " to compare with --trusted: give a block from " + store.oldest() + " to " + head));
+                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height() + " to compare with --trusted: specify a block from " + store.oldest() + " to " + head));
         if (!pin.is(own)) {
             throw OperatorException.failure(
-                    path + " has block " + Pin.of(own)
-                            + ", not the trusted block: check --trusted; if it is right, this is a fork: see quorate forensics");
+                    path + " has block " + Pin.of(own) + ", not the trusted block: check --trusted; if it is correct, this is a fork: see" + " quorate forensics");
         }
     }
 
-    /** Says what a verification began at. */
+    /** Describes the starting point of a verification. */
     public static String from(Optional<Pin> start) {
         return start.map(pin -> "from the trusted block " + pin.height()).orElse("from genesis only");
     }

@@ -4,7 +4,7 @@ import io.quorate.cli.terminal.Terminal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
-/** Base class of commands that make one RPC call and print the answer, as JSON or as text. */
+/** Base class of commands that make one RPC call and print the result, as JSON or as text. */
 public abstract class ClientCommand<T extends Record> implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -15,13 +15,13 @@ public abstract class ClientCommand<T extends Record> implements Callable<Intege
         this.terminal = terminal;
     }
 
-    protected abstract T ask(RpcClient client, Terminal terminal) throws InterruptedException;
+    protected abstract T execute(RpcClient client, Terminal terminal) throws InterruptedException;
 
     protected abstract void show(T answer, Terminal terminal);
 
     @Override
     public final Integer call() throws InterruptedException {
-        T answer = ask(node.client(), terminal);
+        T answer = execute(node.client(), terminal);
         if (!node.printed(answer, terminal)) {
             show(answer, terminal);
         }

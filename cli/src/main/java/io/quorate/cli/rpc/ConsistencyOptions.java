@@ -16,8 +16,7 @@ public final class ConsistencyOptions {
             names = "--consistency",
             paramLabel = "LEVEL",
             description =
-                    "bounded: a node that knows that it is stale refuses. stale: whatever the node has. linearizable:"
-                            + " includes every finished write. Default: bounded; linearizable for a single read with several nodes.")
+                    "bounded: fails if the node knows it is stale. stale: the node's current state," + " however old. linearizable: reflects every completed write. Default: bounded;" + " linearizable for a single read with several nodes.")
     private Optional<String> level = Optional.empty();
 
     @Option(
@@ -43,10 +42,10 @@ public final class ConsistencyOptions {
     private RpcClient apply(RpcClient client, Consistency fallback) {
         Consistency chosen = level.map(ConsistencyOptions::parse).orElse(fallback);
         if (minHeight < 0) {
-            throw OperatorException.usage("--min-height " + minHeight + ": it is 0 or more");
+            throw OperatorException.usage("--min-height " + minHeight + ": must not be negative");
         }
         if (minHeight > 0 && chosen == Consistency.STALE) {
-            throw OperatorException.usage("--min-height contradicts --consistency stale: give one of them");
+            throw OperatorException.usage("--min-height cannot be combined with --consistency stale");
         }
         client.connection().observe(new Height(minHeight));
         return client.with(chosen);
@@ -57,10 +56,10 @@ public final class ConsistencyOptions {
                 .filter(each -> each.label().equals(text))
                 .findFirst()
                 .orElseThrow(() ->
-                        OperatorException.usage("--consistency " + text + ": it is bounded, stale or linearizable"));
+                        OperatorException.usage("--consistency " + text + ": expected bounded, stale or linearizable"));
     }
 
-    /** Says on standard error if an answer comes from a stale node. */
+    /** Warns on standard error if a result comes from a stale node. */
     public static void warnIfStale(AsOf asOf, Terminal terminal) {
         if (asOf.stale()) {
             terminal.err()

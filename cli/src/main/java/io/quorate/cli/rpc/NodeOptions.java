@@ -16,28 +16,26 @@ public final class NodeOptions {
             split = ",",
             paramLabel = "URL",
             defaultValue = RpcClient.DEFAULT_URL,
-            description = "The node's RPC. Default: ${DEFAULT-VALUE}. With several (URL,URL) the next one is asked when"
-                    + " one is unreachable or stale.")
+            description = "RPC URL of the node. Default: ${DEFAULT-VALUE}. With several (URL,URL), fails over to the" + " next when one is unreachable or stale.")
     private List<String> urls = List.of(RpcClient.DEFAULT_URL);
 
     @Option(
             names = "--rpc-token-file",
             paramLabel = "FILE",
-            description = "Its first line is the token that the node demands; each URL gets it. Default: what a node of"
-                    + " yours left here.")
+            description = "File with the bearer token on its first line; sent to every URL. Default: the operator" + " token of your local node.")
     private Optional<Path> tokenFile = Optional.empty();
 
     @Option(
             names = "--rpc-timeout",
             paramLabel = "TIME",
             defaultValue = RpcClient.DEFAULT_TIMEOUT,
-            description = "Maximum time for one read or write, at all nodes together. Default: ${DEFAULT-VALUE}.")
+            description = "Timeout of one read or write, including failover. Default: ${DEFAULT-VALUE}.")
     private String timeout = RpcClient.DEFAULT_TIMEOUT;
 
     public RpcClient client() {
         Duration limit = OperatorException.check("--rpc-timeout: \"" + timeout + "\" ", () -> Durations.parse(timeout));
         if (limit.isZero()) {
-            throw OperatorException.usage("--rpc-timeout " + timeout + ": give a time above zero, such as 5s");
+            throw OperatorException.usage("--rpc-timeout " + timeout + ": must be positive, such as 5s");
         }
         return RpcClient.at(urls, tokenFile.map(TokenFile::read), limit);
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Calls a node's JSON-RPC, or that of the next when it cannot serve. Reports every failure as an OperatorException. Thread-safe. */
+/** Calls a node's JSON-RPC, with failover. Reports every failure as an OperatorException. Thread-safe. */
 public record RpcClient(RpcConnection connection) {
     /** A node's default address. */
     static final String DEFAULT_URL = "http://127.0.0.1:9944";
@@ -39,15 +39,12 @@ public record RpcClient(RpcConnection connection) {
         return at(url, Optional.empty());
     }
 
-    /**
-     * Creates a client with a bearer token. Without one, uses the token that a node on this machine left for its
-     * operator.
-     */
+    /** Creates a client with a bearer token. Without one, uses the operator token of a local node. */
     public static RpcClient at(String url, Optional<String> token) {
         return at(List.of(url), token, Durations.parse(DEFAULT_TIMEOUT));
     }
 
-    /** Creates a client that goes on with the next node when one is unreachable or stale. */
+    /** Creates a client that fails over to the next node when one is unreachable or stale. */
     static RpcClient at(List<String> urls, Optional<String> token, Duration timeout) {
         return new RpcClient(
                 new RpcConnection(urls.stream().map(url -> node(url, token)).toList(), timeout));
@@ -67,7 +64,7 @@ public record RpcClient(RpcConnection connection) {
         try {
             return new RpcConnection.Node(url, token.or(() -> operatorToken(URI.create(url))));
         } catch (IllegalArgumentException e) {
-            throw OperatorException.usage("--rpc " + url + ": write it like " + DEFAULT_URL);
+            throw OperatorException.usage("--rpc " + url + ": expected a URL such as " + DEFAULT_URL);
         }
     }
 
@@ -93,7 +90,7 @@ public record RpcClient(RpcConnection connection) {
         return typed(what, Duration.ZERO, call);
     }
 
-    /** The same, with the time for which the user has asked to wait on top of the timeout. */
+    /** Like {@link #typed(String, Call)}, with the requested wait added to the timeout. */
     public <T> T typed(String what, Duration wait, Call<T> call) throws InterruptedException {
         try {
             return call.of(
@@ -125,12 +122,12 @@ public record RpcClient(RpcConnection connection) {
         return new QuorateClient(connection).call(method, parameters, type);
     }
 
-    /** A member that the answer to this request must have. */
+    /** A member that the response must have. */
     public static <T> T required(Optional<T> member) {
-        return member.orElseThrow(() -> OperatorException.failure("the node's answer is incomplete: ask another node"));
+        return member.orElseThrow(() -> OperatorException.failure("incomplete response: try another node"));
     }
 
-    /** A node's error, with its advice in the words of the command line. */
+    /** A node's error, with its hints translated to commands and options. */
     public static String describe(RpcErrorException e) {
         // Starts with the ledger's own code if there is one, because the documentation lists those.
         return e.data("code").map(word -> word + ": ").orElse("")
@@ -144,23 +141,22 @@ public record RpcClient(RpcConnection connection) {
                                                 .orElse(""))
                         .replace(
                                 "read with consistency \"stale\"",
-                                "see quorate diagnose; commands that only read take --consistency stale");
+                                "see quorate diagnose; read-only commands accept --consistency stale");
     }
 
-    /** The error message for a call without an answer. */
+    /** The error message for a call without a response. */
     public OperatorException unreachable(IOException e) {
-        // The failures of earlier nodes are suppressed ones.
+        // The failures of earlier nodes are attached as suppressed exceptions.
         String where = e.getSuppressed().length == 0
                 ? shown()
                 : connection.urls().stream().map(RpcClient::shown).collect(Collectors.joining(" or "));
         String line;
         if (e instanceof HttpTimeoutException) {
-            line = "the node at " + where + " does not answer in time";
+            line = "request to " + where + " timed out";
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
-            line = "no node answers at " + where + ": start the node, or say where it runs with --rpc URL";
+            line = "cannot connect to " + where + ": start the node, or specify its address with --rpc URL";
         } else if (e instanceof SocketException || e instanceof EOFException) {
-            line = "what answers at " + where
-                    + " closed the connection, maybe after it took the call: a node does so when it stops or is overloaded; else check --rpc";
+            line = "the server at " + where + " closed the connection, possibly after accepting the request: the node may be stopping or" + " overloaded; otherwise check --rpc";
         } else if (String.valueOf(e.getMessage()).startsWith("HTTP status 401")) {
             line = "authentication failed at " + where + " (HTTP 401): pass a token with --rpc-token-file";
         } else {

@@ -21,12 +21,12 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate replay}: repeats a recorded simulation, and reports the first difference. */
 @Command(
         name = "replay",
-        header = "Run a recorded simulation again, and compare.",
+        header = "Replay a recorded simulation, and report the first difference.",
         description = {
             "",
             "FILE is a trace that quorate simulate wrote. A replay is exact with the build that wrote the trace.",
             "",
-            "Exit status 1 if it goes another way than recorded.",
+            "Exit status 1 if the run diverges from the trace.",
             ""
         },
         sortOptions = false,
@@ -54,7 +54,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         stopAt.filter(last -> last < 1).ifPresent(last -> {
-            throw OperatorException.usage("replay: --stop-at " + last + ": give a number from 1 on");
+            throw OperatorException.usage("replay: --stop-at " + last + ": must be at least 1");
         });
         try (BufferedReader recorded = Files.newBufferedReader(file)) {
             String head = line(recorded).orElse("");
@@ -76,7 +76,7 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         for (; next >= 0 && next != '\n'; next = recorded.read()) {
             if (line.length() == MAX_LINE) {
-                throw new IOException("a line of it is longer than " + MAX_LINE + " characters");
+                throw new IOException("a line is longer than " + MAX_LINE + " characters");
             }
             line.append((char) next);
         }
@@ -93,7 +93,7 @@ public final class ReplayCommand implements Callable<Integer> {
             new CommandLine(command).parseArgs(options.split(" ", -1));
         } catch (ParameterException e) {
             throw OperatorException.failure(
-                    "the first line of " + file + " names options that do not exist: " + e.getMessage());
+                    "the first line of " + file + " has invalid options: " + e.getMessage());
         }
         return command.scenario();
     }
@@ -113,10 +113,10 @@ public final class ReplayCommand implements Callable<Integer> {
             return 1;
         }
         if (!comparison.finished && comparison.next().isPresent()) {
-            terminal.print("The run ends after " + comparison.count + " events; the trace goes on.");
+            terminal.print("The run ended after " + comparison.count + " events, but the trace continues.");
             return 1;
         }
-        terminal.print("The same run: " + comparison.count + " events.");
+        terminal.print("The run matches the trace: " + comparison.count + " events.");
         return 0;
     }
 
@@ -142,8 +142,8 @@ public final class ReplayCommand implements Callable<Integer> {
             Optional<String> expected = next();
             if (!expected.equals(Optional.of(line))) {
                 terminal.print("Event " + count + " differs:");
-                terminal.print("  recorded  " + expected.orElse("(the end)"));
-                terminal.print("  now       " + line);
+                terminal.print("  recorded  " + expected.orElse("(end of trace)"));
+                terminal.print("  replayed  " + line);
                 different = true;
             }
             finished = different || stopAt.filter(last -> count >= last).isPresent();

@@ -25,12 +25,10 @@ import picocli.CommandLine.Spec;
 /** {@code quorate simulate}: simulates a cluster in virtual time and prints each round. */
 @Command(
         name = "simulate",
-        header = "Simulate a cluster with faulty nodes, and tell what happens.",
+        header = "Simulate a cluster with faulty nodes.",
         description = {
             "",
-            "Runs the node's own consensus for every validator in one thread and virtual time. The same options and"
-                    + " seed give the same run. At the end the network heals, and all honest nodes must come together;"
-                    + " every invariant is checked after each event. Exit status 1 if one is lost.",
+            "Runs the node's consensus code for every validator in one thread and virtual time. The same" + " options and seed give the same run. At the end the network heals, and all honest nodes" + " must converge; every invariant is checked after each event. Exit status 1 if one is violated.",
             ""
         },
         sortOptions = false,
@@ -55,28 +53,24 @@ public final class SimulateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Validators. Default: 5.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of validators. Default: 5.")
     private Optional<Integer> nodes = Optional.empty();
 
-    @Option(names = "--faulty", paramLabel = "F", description = "How many of them are Byzantine.")
+    @Option(names = "--faulty", paramLabel = "F", description = "Number of Byzantine validators.")
     private Optional<Integer> faulty = Optional.empty();
 
     @Option(
             names = "--byzantine",
             paramLabel = "KIND",
             split = ",",
-            description = "What the faulty do, in turn; KIND+KIND does both. Default: equivocate. Kinds: silent,"
-                    + " equivocate, equivocate-to-one, double-notarize, double-finalize, nullify-and-finalize,"
-                    + " invalid-block, wrong-root, stale-parent, withhold, forge-certificates, replay, future-spam, frame, half,"
-                    + " twins, mangle, dawdle, nullify, brag, chameleon, over-limit, bad-transaction, forge-evidence,"
-                    + " signature-flood, split-finalize, split-notarize.")
+            description = "Byzantine behaviours, assigned round-robin; KIND+KIND combines two. Default: equivocate." + " Kinds: silent, equivocate, equivocate-to-one, double-notarize, double-finalize," + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold," + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify," + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood," + " split-finalize, split-notarize.")
     private List<String> byzantine = new ArrayList<>();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "42",
-            description = "What chance comes from. Default: 42.")
+            description = "Random seed. Default: 42.")
     private long seed = 42;
 
     @Option(
@@ -85,28 +79,28 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Rounds before the network heals; it waits for --partition and --crashes. Default: 5.")
     private Optional<Long> rounds = Optional.empty();
 
-    @Option(names = "--powers", paramLabel = "P", split = ",", description = "Power of each node. Default: one each.")
+    @Option(names = "--powers", paramLabel = "P", split = ",", description = "Voting power of each node. Default: 1 each.")
     private List<Long> powers = new ArrayList<>();
 
     @Option(
             names = "--delay",
             paramLabel = "TIME",
-            description = "Of a message: lan, wan, 5ms, or 5..40ms. Default: 5..15ms.")
+            description = "Message latency: lan, wan, 5ms, or 5..40ms. Default: 5..15ms.")
     private Optional<String> delay = Optional.empty();
 
-    @Option(names = "--loss", paramLabel = "SHARE", description = "Of messages, such as 0.05.")
+    @Option(names = "--loss", paramLabel = "SHARE", description = "Fraction of messages dropped, such as 0.05.")
     private Optional<Double> loss = Optional.empty();
 
-    @Option(names = "--duplication", paramLabel = "SHARE", description = "Of messages.")
+    @Option(names = "--duplication", paramLabel = "SHARE", description = "Fraction of messages duplicated.")
     private Optional<Double> duplication = Optional.empty();
 
     @Option(
             names = "--partition",
             paramLabel = "SPAN",
-            description = "When the network is split, and perhaps how: 1s..5s or 1s..5s:0,1/2,3.")
+            description = "Time span of a network partition, and optionally its groups: 1s..5s or 1s..5s:0,1/2,3.")
     private Optional<String> partition = Optional.empty();
 
-    @Option(names = "--crashes", paramLabel = "N", description = "Kills at random moments.")
+    @Option(names = "--crashes", paramLabel = "N", description = "Number of crashes at random times.")
     private Optional<Integer> crashes = Optional.empty();
 
     @Option(
@@ -114,52 +108,51 @@ public final class SimulateCommand implements Callable<Integer> {
             paramLabel = "SCHEME",
             defaultValue = ChainSettings.SIMULATED,
             description =
-                    "Of the validators' signatures, as in genesis files. Default: simulated, which is much faster.")
+                    "Signature scheme, as in genesis files. Default: simulated, which is much faster.")
     private String scheme = ChainSettings.SIMULATED;
 
     @Option(
             names = "--mix",
-            description = "Draw everything from the seed: set, network, faults and lies, as the soak does. What it"
-                    + " draws cannot be given as well; --rounds is then 100 by default.")
+            description = "Generate the validator set, network and faults from the seed, as in a soak test. Excludes" + " the options that set them; --rounds defaults to 100.")
     private boolean mix;
 
     @Option(
             names = "--without",
             paramLabel = "PART",
             split = ",",
-            description = "With --mix: leave these parts out, as a shrunk failure names them.")
+            description = "With --mix: omit these parts of the scenario, as printed for a minimized failure.")
     private List<Integer> without = new ArrayList<>();
 
     @Option(
             names = "--stop-after",
             paramLabel = "N",
             description =
-                    "With --mix: let the network heal after so many rounds, with all times as drawn for --rounds.")
+                    "With --mix: heal the network after N rounds, keeping the fault schedule generated" + " for --rounds.")
     private Optional<Long> stopAfter = Optional.empty();
 
-    @Option(names = "--minutes", paramLabel = "N", description = "With --mix: seed after seed, for so long.")
+    @Option(names = "--minutes", paramLabel = "N", description = "With --mix: run consecutive seeds for N minutes.")
     private Optional<Integer> minutes = Optional.empty();
 
-    @Option(names = "--jobs", paramLabel = "N", description = "With --minutes: runs at a time. Default: 1.")
+    @Option(names = "--jobs", paramLabel = "N", description = "With --minutes: number of parallel runs. Default: 1.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--keep",
             paramLabel = "DIR",
             description =
-                    "With --minutes: write the traces of the first " + Soak.MAX_TRACES + " seeds that fail there.")
+                    "With --minutes: write the traces of the first " + Soak.MAX_TRACES + " failing seeds to this directory.")
     private Optional<Path> keep = Optional.empty();
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write every event, for quorate replay.")
     private Optional<Path> trace = Optional.empty();
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Draw the rounds as a picture of space and time.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write a space-time diagram of the rounds as HTML.")
     private Optional<Path> html = Optional.empty();
 
-    @Option(names = "--live", description = "Show each round as it happens, at a pace to follow.")
+    @Option(names = "--live", description = "Slow down the output to show each round as it happens.")
     private boolean live;
 
-    @Option(names = "--json", description = "One JSON object, for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     public SimulateCommand(Terminal terminal) {
@@ -182,8 +175,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private void checkScheme() {
         if (!scheme.equals(ChainSettings.SIMULATED)
                 && SignatureSchemes.byId(scheme).isEmpty()) {
-            throw OperatorException.usage("simulate: --scheme: there is no scheme \"" + Nearest.shortened(scheme)
-                    + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
+            throw OperatorException.usage("simulate: --scheme: unknown scheme \"" + Nearest.shortened(scheme) + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
         }
     }
 
@@ -191,7 +183,7 @@ public final class SimulateCommand implements Callable<Integer> {
         int parallelRuns = jobs.orElse(1);
         if (length < 1 || length > MAX_MINUTES || parallelRuns < 1 || parallelRuns > MAX_JOBS) {
             throw OperatorException.usage(
-                    "simulate: --minutes is from 1 to " + MAX_MINUTES + ", --jobs from 1 to " + MAX_JOBS);
+                    "simulate: --minutes must be between 1 and " + MAX_MINUTES + ", and --jobs between 1 and " + MAX_JOBS);
         }
         return new Soak(terminal, checkedRounds(), scheme, json, keep).run(seed, parallelRuns, length);
     }
@@ -201,7 +193,7 @@ public final class SimulateCommand implements Callable<Integer> {
         if (mix) {
             requireAbsent(
                     "--mix",
-                    "draws that from the seed",
+                    "derives it from the seed",
                     List.of(
                             "--nodes",
                             "--faulty",
@@ -218,16 +210,16 @@ public final class SimulateCommand implements Callable<Integer> {
         if (minutes.isPresent()) {
             requireAbsent(
                     "--minutes",
-                    "runs many seeds, and that is for one",
+                    "runs many seeds",
                     List.of("--trace", "--html", "--live", "--without", "--stop-after"));
         } else {
             requirePresent("--minutes", List.of("--jobs", "--keep"));
         }
         if (json) {
-            requireAbsent("--json", "tells nothing before the end", List.of("--live"));
+            requireAbsent("--json", "prints only at the end", List.of("--live"));
         }
         if (mix) {
-            requireAbsent("--mix", "tells no rounds", List.of("--live"));
+            requireAbsent("--mix", "does not print rounds", List.of("--live"));
         }
     }
 
@@ -238,14 +230,14 @@ public final class SimulateCommand implements Callable<Integer> {
 
     private void requirePresent(String other, List<String> options) {
         given(options).ifPresent(option -> {
-            throw OperatorException.usage("simulate: " + option + " needs " + other);
+            throw OperatorException.usage("simulate: " + option + " requires " + other);
         });
     }
 
     private void requireAbsent(String other, String why, List<String> options) {
         given(options).ifPresent(option -> {
             throw OperatorException.usage(
-                    "simulate: " + option + " contradicts " + other + ", which " + why + ": leave one of them out");
+                    "simulate: " + option + " cannot be combined with " + other + ", which " + why);
         });
     }
 
@@ -253,11 +245,11 @@ public final class SimulateCommand implements Callable<Integer> {
         long count = rounds();
         if (count < 1 || count > MAX_MIX_ROUNDS) {
             throw OperatorException.usage(
-                    "simulate: --rounds " + count + ": give a number from 1 to " + MAX_MIX_ROUNDS);
+                    "simulate: --rounds " + count + ": must be between 1 and " + MAX_MIX_ROUNDS);
         }
         stopAfter.filter(last -> last < 1 || last > count).ifPresent(last -> {
             throw OperatorException.usage(
-                    "simulate: --stop-after " + last + ": give a number from 1 to --rounds, " + count);
+                    "simulate: --stop-after " + last + ": must be between 1 and --rounds (" + count + ")");
         });
         return count;
     }

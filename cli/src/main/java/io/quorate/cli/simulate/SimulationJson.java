@@ -21,11 +21,11 @@ final class SimulationJson {
     private SimulationJson() {}
 
     static ObjectNode report(
-            Scenario scenario, List<RoundSummary> lessons, RunResult runResult, List<Suspect> suspects) {
+            Scenario scenario, List<RoundSummary> summaries, RunResult runResult, List<Suspect> suspects) {
         ObjectNode report = Json.object();
         report.set("configuration", configuration(scenario));
         ArrayNode rounds = report.putArray("rounds");
-        lessons.forEach(roundSummary -> rounds.add(round(roundSummary)));
+        summaries.forEach(roundSummary -> rounds.add(round(roundSummary)));
         report.set("outcome", outcome(runResult));
         report.set("detected", CliJson.mapper().valueToTree(suspects));
         return report;
@@ -36,10 +36,10 @@ final class SimulationJson {
         ObjectNode node = Json.object();
         node.put("nodes", scenario.nodes());
         node.set("powers", CliJson.mapper().valueToTree(scenario.powers()));
-        ArrayNode liars = node.putArray("faulty");
+        ArrayNode faultyNodes = node.putArray("faulty");
         for (ByzantineValidator byzantineValidator : scenario.faulty()) {
-            ObjectNode liar = liars.addObject().put("node", byzantineValidator.node());
-            ArrayNode kinds = liar.putArray("kinds");
+            ObjectNode faultyNode = faultyNodes.addObject().put("node", byzantineValidator.node());
+            ArrayNode kinds = faultyNode.putArray("kinds");
             byzantineValidator.characters().stream().map(CharacterKind::label).forEach(kinds::add);
         }
         node.put("quorum", total.leastQuorum().units());

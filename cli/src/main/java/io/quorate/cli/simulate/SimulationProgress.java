@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** Reports the progress of a long simulation every ten seconds of real time. The simulation itself uses no clock. */
 final class SimulationProgress implements RunObserver {
-    private static final long LINE_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
     /** The clock is read once for this many messages. */
     private static final int MESSAGES_PER_CHECK = 256;
 
@@ -24,7 +24,7 @@ final class SimulationProgress implements RunObserver {
     SimulationProgress(LongSupplier nanos, Consumer<String> lines) {
         this.nanos = nanos;
         this.lines = lines;
-        this.next = nanos.getAsLong() + LINE_NANOS;
+        this.next = nanos.getAsLong() + REPORT_INTERVAL_NANOS;
     }
 
     @Override
@@ -41,7 +41,7 @@ final class SimulationProgress implements RunObserver {
     public void delivered(long now, int from, int to, Message message) {
         messages++;
         if (messages % MESSAGES_PER_CHECK == 0 && nanos.getAsLong() - next >= 0) {
-            next = nanos.getAsLong() + LINE_NANOS;
+            next = nanos.getAsLong() + REPORT_INTERVAL_NANOS;
             lines.accept(String.format(
                     Locale.ROOT, "%10.1f s virtual   %d views   %d messages", now / 1e6, views, messages));
         }

@@ -21,15 +21,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs one simulation and shows it: as text, JSON, a trace file or a picture.
+ * Runs one simulation and shows it: as text, JSON, a trace file or a diagram.
  *
  * @param rounds maximum number of rounds to print; 0 for a random mix, whose parts are printed instead
  */
 record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style style) {
     private static final int DEFAULT_WIDTH = 100;
-    private static final long SLOW_MILLIS = 25;
+    private static final long LIVE_LINE_DELAY_MILLIS = 25;
     private static final int MANY_NODES_OR_ROUNDS = 100;
-    private static final long LONG_MILLIS = 60_000;
+    private static final long LONG_RUN_MILLIS = 60_000;
 
     /**
      * Output style.
@@ -51,7 +51,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style s
 
     private int run(Optional<Path> html, List<RunObserver> others) {
         RoundSummaryText text = new RoundSummaryText(scenario, width(), terminal.colour());
-        List<RoundSummary> lessons = new ArrayList<>();
+        List<RoundSummary> summaries = new ArrayList<>();
         if (!style.json()) {
             text.head().forEach(terminal::print);
             if (rounds == 0) {
@@ -59,34 +59,34 @@ record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style s
             }
         }
         RunNarration runNarration = new RunNarration(scenario, text, rounds, this::show);
-        Narrator narrator = new Narrator(scenario, rounds, style.json() ? lessons::add : runNarration::round);
+        Narrator narrator = new Narrator(scenario, rounds, style.json() ? summaries::add : runNarration::round);
         List<RunObserver> all = new ArrayList<>(others);
         all.add(narrator);
         if (!style.json()) {
             all.add(runNarration);
         }
-        if (isSilent()) {
+        if (needsProgress()) {
             all.add(new SimulationProgress(System::nanoTime, terminal.err()::println));
         }
-        Optional<SpaceTimeDiagram> picture = html.map(path -> new SpaceTimeDiagram(scenario));
-        picture.ifPresent(all::add);
+        Optional<SpaceTimeDiagram> diagram = html.map(path -> new SpaceTimeDiagram(scenario));
+        diagram.ifPresent(all::add);
         RunResult runResult = Simulation.run(scenario, all);
         narrator.finish();
         runNarration.finish();
-        picture.ifPresent(drawn -> FileErrors.explain(
+        diagram.ifPresent(drawn -> FileErrors.explain(
                 "cannot write to " + html.orElseThrow(), () -> Files.writeString(html.orElseThrow(), drawn.html())));
         if (style.json()) {
-            terminal.print(CliJson.pretty(SimulationJson.report(scenario, lessons, runResult, narrator.suspects())));
+            terminal.print(CliJson.pretty(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())));
         } else {
             text.foot(runResult, narrator.suspects()).forEach(terminal::print);
         }
         return runResult.isGood() ? 0 : 1;
     }
 
-    private boolean isSilent() {
+    private boolean needsProgress() {
         return rounds == 0
                 || scenario.nodes() > MANY_NODES_OR_ROUNDS
-                || scenario.leastMillis() > LONG_MILLIS
+                || scenario.leastMillis() > LONG_RUN_MILLIS
                 || (style.json() && rounds > MANY_NODES_OR_ROUNDS);
     }
 
@@ -95,7 +95,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style s
         if (style.live()) {
             terminal.out().flush();
             try {
-                TimeUnit.MILLISECONDS.sleep(SLOW_MILLIS);
+                TimeUnit.MILLISECONDS.sleep(LIVE_LINE_DELAY_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

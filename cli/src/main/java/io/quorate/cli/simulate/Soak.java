@@ -100,8 +100,7 @@ final class Soak {
             terminal.print(CliJson.pretty(report(fleet, firstSeed)));
         } else {
             terminal.print(line(fleet, start));
-            terminal.print("Seeds " + firstSeed + " to " + (firstSeed + fleet.runs() - 1) + ", each " + views
-                    + " views before it heals; " + fleet.messages() + " messages, " + fleet.crashes() + " crashes");
+            terminal.print("Seeds " + firstSeed + " to " + (firstSeed + fleet.runs() - 1) + ", each " + views + " views before the network heals; " + fleet.messages() + " messages, " + fleet.crashes() + " crashes");
             terminal.print("Mix: "
                     + fleet.mix().entrySet().stream()
                             .map(entry -> entry.getKey() + " " + entry.getValue())
@@ -184,7 +183,7 @@ final class Soak {
             replayOptions.addAll(List.of(
                     "--without", smaller.without().stream().map(String::valueOf).collect(Collectors.joining(","))));
         }
-        terminal.err().println("smaller: quorate simulate " + String.join(" ", replayOptions));
+        terminal.err().println("minimized: quorate simulate " + String.join(" ", replayOptions));
     }
 
     private ObjectNode report(Fleet fleet, long firstSeed) {

@@ -15,17 +15,16 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate diagnose}: explains why a network does not finalize. The node that answers may itself be stuck. */
 @Command(
         name = "diagnose",
-        header = "Tell why no block becomes final: what is waited for, who is missing, what to do.",
+        header = "Explain why blocks are not being finalized, and suggest a fix.",
         description = {
             "",
-            "Asks one node, which answers however stuck it is. The exit status is 0 only if new blocks become final, and"
-                    + " else 1, also while the node catches up on old ones, has a damaged database, or is a validator that lacks its key or has fallen silent. If no quorum is connected, it waits some seconds to see whether blocks still come."
+            "Queries one node, which responds even if consensus has stalled. The exit status is 0 only" + " if new blocks are being finalized. It is 1 otherwise, and also if the node is catching up," + " has a damaged database, or is a validator that lacks its key or has suspended signing. If" + " no quorum is connected, the command waits several seconds for new blocks."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 public final class DiagnoseCommand implements Callable<Integer> {
-    private static final long PAUSE_MILLIS = 250;
+    private static final long POLL_INTERVAL_MILLIS = 250;
     /** Longer than a node takes to report that no block becomes final, unless the block interval is long. */
-    private static final int MAX_PAUSES = 60;
+    private static final int MAX_POLLS = 60;
 
     private final Terminal terminal;
 
@@ -39,16 +38,14 @@ public final class DiagnoseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         RpcClient client = node.client();
-        Diagnosis first = ask(client);
+        Diagnosis first = diagnose(client);
         Diagnosis diagnosis = first;
-        for (int i = 0; i < MAX_PAUSES && diagnosis.isUnclearSince(first); i++) {
-            Thread.sleep(PAUSE_MILLIS);
-            diagnosis = ask(client);
+        for (int i = 0; i < MAX_POLLS && diagnosis.isUnclearSince(first); i++) {
+            Thread.sleep(POLL_INTERVAL_MILLIS);
+            diagnosis = diagnose(client);
         }
         if (diagnosis.finalizes() && diagnosis.isUnclearSince(first)) {
-            throw OperatorException.failure("no quorum is connected to this node, and too few blocks came in "
-                    + MAX_PAUSES * PAUSE_MILLIS / 1_000 + " s to tell whether the chain goes on: ask again after three"
-                    + " block intervals; quorate status names who is missing");
+            throw OperatorException.failure("no quorum is connected to this node, and too few blocks arrived in " + MAX_POLLS * POLL_INTERVAL_MILLIS / 1_000 + " s to tell whether the chain is live: retry after three block intervals; quorate status" + " lists the missing validators");
         }
         ObjectNode all = Json.object();
         all.set("health", Json.of(diagnosis.health()));
@@ -60,7 +57,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
         return diagnosis.isHealthy() ? 0 : 1;
     }
 
-    private static Diagnosis ask(RpcClient client) throws InterruptedException {
+    private static Diagnosis diagnose(RpcClient client) throws InterruptedException {
         return new Diagnosis(
                 client.call("consensus.health", Health.class), client.call("consensus.validators", Validators.class));
     }

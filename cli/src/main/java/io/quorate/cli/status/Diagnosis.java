@@ -22,18 +22,18 @@ import java.util.stream.Stream;
 /**
  * Explains a node's health to its operator: whether blocks become final, why not, and what to do.
  *
- * @param health answer of {@code consensus.health}
- * @param set answer of {@code consensus.validators}
+ * @param health result of {@code consensus.health}
+ * @param set result of {@code consensus.validators}
  */
 record Diagnosis(Health health, Validators set) {
     /** Reputation of a validator that has led all its blocks, in basis points. */
     private static final int FULL_REPUTATION = 10_000;
 
     /** Half of what validators tolerate (consensus.md, Blocks and execution). */
-    private static final long WRONG_CLOCK_MILLIS = 1_000;
+    private static final long MAX_CLOCK_SKEW_MILLIS = 1_000;
 
-    /** So long after the last block, peers from which nothing has come since then count as not connected. */
-    private static final long CUT_OFF_MILLIS = 15_000;
+    /** This long after the last block, peers that have been silent since then count as disconnected. */
+    private static final long PARTITION_DETECTION_MILLIS = 15_000;
 
     private static final String NOTHING = "nothing";
 
@@ -43,13 +43,14 @@ record Diagnosis(Health health, Validators set) {
     }
 
     /**
-     * Whether it is too early to tell: the last block is young, but no quorum is connected. The chain may have just halted,
-     * or this node may reach the validators through others. Further blocks decide it; one may have been on its way.
+     * Whether it is too early to tell: the last block is recent, but no quorum is connected. The chain may have just
+     * halted, or this node may reach the validators through others. Further blocks decide it; one may have been in
+     * flight.
      */
     boolean isUnclearSince(Diagnosis first) {
         // A node that is cut off sees the halt a moment before it sees that its peers are silent.
-        boolean mayBeCutOff = is(Progress.STALLED) && hasQuorum() && health.sinceFinalizedMillis() < CUT_OFF_MILLIS;
-        return mayBeCutOff || (finalizes() && !hasQuorum() && height() < first.height() + 2);
+        boolean mayBePartitioned = is(Progress.STALLED) && hasQuorum() && health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
+        return mayBePartitioned || (finalizes() && !hasQuorum() && height() < first.height() + 2);
     }
 
     private boolean hasQuorum() {
@@ -68,7 +69,7 @@ record Diagnosis(Health health, Validators set) {
                 .orElse(NodeSigning.SIGNING);
     }
 
-    private boolean catchesUp() {
+    private boolean isCatchingUp() {
         boolean hasTarget =
                 health.syncTarget().isPresent() && (health.healthy() || is(Progress.CATCHING_UP) || hasJustStarted());
         return !finalizes() && !signing().isFault() && (hasTarget || is(Progress.BEHIND));
@@ -87,7 +88,7 @@ record Diagnosis(Health health, Validators set) {
     }
 
     private boolean isLeftBehind() {
-        // A fault of signing takes the place of the reason.
+        // A signing fault replaces the reason.
         return is(Progress.LEFT_BEHIND) && reasonAndAdvice().length == 2;
     }
 
@@ -110,53 +111,44 @@ record Diagnosis(Health health, Validators set) {
             return reasonAndAdvice()[1];
         }
         if (signing() == NodeSigning.STOPPED) {
-            return "ask a running node (--rpc) whether blocks become final";
+            return "run quorate diagnose against a running node (--rpc)";
         }
         if (signing() == NodeSigning.WRONG_KEY) {
             boolean halted = !health.finalizing() && !missing().isEmpty();
             return (halted
-                            ? "no block becomes final here, so first start " + missing()
-                                    + ", or mend the network; then "
+                            ? "finality has stalled here, so first start " + missing() + ", or fix the network; then "
                             : "")
                     + KeyCheck.ADVICE;
         }
         if (signing() == NodeSigning.SILENCED) {
-            return "two nodes have this validator's key: stop the wrong one for good. If this one is the right one, then stop it"
-                    + " too, run 'quorate key protection resume', and start it again; without that it signs again in the next epoch";
+            return "two nodes are using this validator's key: stop the duplicate permanently. If this node is" + " the one to keep, stop it too, run 'quorate key protection resume', and restart it;" + " otherwise it resumes signing in the next epoch";
         }
-        if (catchesUp()) {
-            return "wait: it is catching up; ask again in 15 s, to see whether its peers still have the blocks that it lacks";
+        if (isCatchingUp()) {
+            return "wait for the node to catch up; retry in 15 s to check that its peers still have the missing" + " blocks";
         }
         List<String> steps = new ArrayList<>();
         for (BannedValidator banned : health.banned()) {
-            steps.add("read in this node's log why it has banned the node of "
-                    + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s ends the ban)");
+            steps.add("check this node's log for why it banned the node of " + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s lifts the ban)");
         }
         if (!health.wrongKey().isEmpty()) {
-            steps.add("ask " + names(health.wrongKey())
-                    + " the same question (--rpc); if its key is lost, see docs/lost-key.md");
+            steps.add("run quorate diagnose against " + names(health.wrongKey()) + " (--rpc); if its key is lost, see docs/lost-key.md");
         }
         String missing = missing();
         boolean isExplained = !steps.isEmpty() && missing.isEmpty() && !hasQuorum();
         if (finalizes() && !hasQuorum() && !isExplained) {
             steps.add(
-                    "check " + missing
-                            + ", and start what is down; this node reaches those that run only through others, so mend the network unless that is intended");
+                    "check " + missing + ", and start any that are down; this node reaches the running ones only indirectly," + " so fix the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
-            steps.add("start " + missing
-                    + " again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
-                    + " and give it --public-addr if it is behind a port mapping");
+            steps.add("restart " + missing + ", or fix the network, before another validator fails; if a node is running, run quorate" + " diagnose against it (--rpc), and set its --public-addr if it is behind a port mapping");
         } else if (!finalizes() && !isExplained) {
-            steps.add(cure(missing));
+            steps.add(stallAdvice(missing));
         }
         if (finalizes() && !health.notVoting().isEmpty()) {
-            steps.add("ask " + silent() + " the same question (--rpc), before one more fails");
+            steps.add("run quorate diagnose against " + silent() + " (--rpc) before another validator fails");
         }
         for (var validator : health.flooding()) {
             // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
-            steps.add("if the flood lasts, tell the operator of "
-                    + validator.member().label()
-                    + ": its node is faulty, or forwards a flood from its clients or peers");
+            steps.add("if the flood continues, notify the operator of " + validator.member().label() + ": its node is faulty, or forwards a flood from its clients or peers");
             for (PeerId peer : validator.peers()) {
                 steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
                         + peer);
@@ -165,7 +157,7 @@ record Diagnosis(Health health, Validators set) {
         for (WrongClock wrong : health.wrongClocks()) {
             steps.add("synchronise the clock of " + wrong.member().label());
         }
-        if (isOwnClockWrong()) {
+        if (hasClockSkew()) {
             steps.add("synchronise this machine's clock");
         }
         return steps.isEmpty() ? NOTHING : String.join("; ", steps);
@@ -184,81 +176,71 @@ record Diagnosis(Health health, Validators set) {
     }
 
     /** What to do if no block becomes final. */
-    private String cure(String missing) {
+    private String stallAdvice(String missing) {
         if (health.peers() == 0 && set.validators().size() > 1) {
-            return "start the other validators; if they run, see that --bootnodes names"
-                    + " the address and peer id of one, that it has the same genesis file, and that no firewall is between them"
-                    + " (with --mdns instead: that multicast to UDP port 5353 gets through); the log shows attempts that failed";
+            return "start the other validators; if they are running, check that --bootnodes has the address and" + " peer id of one, that it uses the same genesis file, and that no firewall blocks the" + " connection (with --mdns: multicast to UDP port 5353); the log shows failed connection attempts";
         }
         if (!hasQuorum()) {
-            return "start " + missing + ", or mend the network between them and this node: "
-                    + (health.quorumPower().units() - health.connectedPower().units())
-                    + " more power is needed for a quorum; if machines are lost, see docs/recovery.md";
+            return "start " + missing + ", or fix the network between them and this node: " + (health.quorumPower().units() - health.connectedPower().units()) + " more voting power is needed for a quorum; if machines are lost, see docs/recovery.md";
         }
         if (hasJustStarted()) {
-            return "ask again in some seconds";
+            return "retry in a few seconds";
         }
         if (health.syncTarget().isPresent()) {
-            return "ask again in 15 s: peers say that they are ahead, and none has sent the block after "
-                    + health.finalizedHeight()
-                    + " yet. If that lasts, connect this node to one that keeps all blocks";
+            return "retry in 15 s: peers report a greater height, but none has sent the block after " + health.finalizedHeight() + " yet. If this persists, connect this node to an archive node";
         }
         if (signing().isStarting()) {
-            return "ask again in a minute: this node has yet to begin signing, which it does by itself once a quorum has answered it."
-                    + " A validator that is a quorum alone and has no journal, or has others in its set, may first wait 70 s for blocks of others that have joined";
+            return "retry in a minute: this node starts signing automatically once a quorum has responded. A" + " validator that forms a quorum alone may first wait 70 s for blocks from other validators," + " if it has no journal or is not the only one in its set";
         }
         String silent = silent();
-        return "ask " + (silent.isEmpty() ? "those that are waited for" : silent)
-                + " the same question (--rpc), and read their logs: a quorum is connected, so most likely one of them has just"
-                + " started and does not sign yet, is far behind, has a full or stalled disk, a wrong clock or another error, or is too slow";
+        return "run quorate diagnose against " + (silent.isEmpty() ? "the validators whose votes are missing" : silent)
+                + " (--rpc), and check their logs: a quorum is connected, so one of them has probably just" + " started and is not signing yet, is far behind, is too slow, or has a full or stalled" + " disk, clock skew or another error";
     }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
-        lines.add("to do       " + advice());
+        lines.add("action      " + advice());
         return lines;
     }
 
     private List<String> chainLines() {
         if (is(Progress.DISK_STALLED)) {
             // What the node knows of the other validators is as old as the stall.
-            return List.of("This node waits for its disk, so it does not see whether blocks become final.");
+            return List.of("This node's disk has stalled, so the state of the chain is unknown.");
         }
         if (signing() == NodeSigning.STOPPED) {
             return List.of(
-                    "This node is stopped at height " + health.finalizedHeight() + ", and its data are only read.");
+                    "This node is stopped at height " + health.finalizedHeight() + ", and its data is served read-only.");
         }
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
             return List.of(
-                    "This node cannot catch up by blocks, so it does not see whether blocks become final.",
-                    "because     " + reasonAndAdvice()[0]);
+                    "This node cannot catch up by block sync, so the state of the chain is unknown.",
+                    "reason      " + reasonAndAdvice()[0]);
         }
-        if (catchesUp()) {
+        if (isCatchingUp()) {
             // Here too: the validators may have other keys by now.
-            return List.of("This node catches up: it is at height " + health.finalizedHeight()
+            return List.of("This node is catching up: it is at height " + health.finalizedHeight()
                     + (health.syncTarget().isPresent()
                             ? " of " + health.syncTarget().orElseThrow()
                             : "")
-                    + ", and sees then whether blocks become final.");
+                    + ". The state of the chain is unknown until it has caught up.");
         }
         List<String> lines = new ArrayList<>();
         if (signing() == NodeSigning.SILENCED) {
-            lines.add("This validator does not vote: another node runs with its key.");
+            lines.add("This validator is not voting: another node is using its key.");
         } else if (signing() == NodeSigning.WRONG_KEY) {
             lines.add("This validator " + signing().text() + ".");
         } else if (finalizes()) {
-            lines.add("Blocks become final: the newest is " + health.finalizedHeight() + ", " + seconds() + " s old.");
+            lines.add("Finalizing blocks: the latest is " + health.finalizedHeight() + ", " + seconds() + " s old.");
         } else if (hasJustStarted()) {
-            lines.add("This node has just started, and does not see yet whether blocks become final.");
+            lines.add("This node has just started and is waiting for the first finalized block.");
         } else {
-            lines.add(hasQuorum() ? "No block becomes final." : "No block becomes final on this node.");
-            lines.add("because     " + health.reason().orElse("it waits for " + health.waitingFor()));
+            lines.add(hasQuorum() ? "Finality has stalled." : "Finality has stalled on this node.");
+            lines.add("reason      " + health.reason().orElse("waiting for " + health.waitingFor()));
         }
-        lines.add("power       " + health.connectedPower() + " of "
-                + health.totalPower() + " is connected, a quorum is "
-                + health.quorumPower());
+        lines.add("power       " + health.connectedPower() + " of " + health.totalPower() + " connected, quorum " + health.quorumPower());
         if (signing() != NodeSigning.SIGNING && !signing().isFault()) {
             lines.add("this node   " + signing().text());
         }
@@ -266,42 +248,37 @@ record Diagnosis(Health health, Validators set) {
             lines.add("missing     " + missing());
         }
         for (var validator : health.wrongKey()) {
-            lines.add("wrong key   " + validator.label() + " runs, but not with the key that the chain names for it");
+            lines.add("wrong key   " + validator.label() + " is running with a key other than the one on chain");
         }
         for (var validator : health.banned()) {
             lines.add("banned      this node refuses " + validator.member().label() + " for another "
                     + validator.leftMillis() / 1_000 + " s");
         }
         for (var validator : health.notVoting()) {
-            lines.add("silent      " + validator.member().label() + " is connected, and has not voted for "
-                    + validator.silentMillis() / 1_000 + " s");
+            lines.add("silent      " + validator.member().label() + " is connected, but has not voted for " + validator.silentMillis() / 1_000 + " s");
         }
         for (var validator : health.flooding()) {
-            lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond()
-                    + " signatures a second, far more than the chain needs");
+            lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond() + " signatures per second, far more than the chain needs");
         }
         for (var validator : health.wrongClocks()) {
-            lines.add("clock       that of " + validator.member().label() + " is " + offset(validator.aheadMillis())
-                    + " those of most validators");
+            lines.add("clock       " + validator.member().label() + " is " + offset(validator.aheadMillis()) + " most validators");
         }
-        if (isOwnClockWrong()) {
+        if (hasClockSkew()) {
             lines.add(
-                    "clock       this machine's is " + offset(health.clockAheadMillis()) + " those of most validators");
+                    "clock       this machine is " + offset(health.clockAheadMillis()) + " most validators");
         }
         // validators.md, Faults: inactivity costs reputation, so inactive validators are listed
         for (var validator : set.validators()) {
             int reputation = validator.stake().reputation().orElse(FULL_REPUTATION);
             if (reputation < FULL_REPUTATION) {
-                lines.add("inactive    " + validator.member().label()
-                        + " led too few of its blocks in an epoch, and leads less now" + " (reputation "
-                        + reputation * 100 / FULL_REPUTATION + "%)");
+                lines.add("inactive    " + validator.member().label() + " missed too many proposals in an epoch, and is now elected leader less often (reputation " + reputation * 100 / FULL_REPUTATION + "%)");
             }
         }
         return lines;
     }
 
-    private boolean isOwnClockWrong() {
-        return Math.abs(health.clockAheadMillis()) > WRONG_CLOCK_MILLIS;
+    private boolean hasClockSkew() {
+        return Math.abs(health.clockAheadMillis()) > MAX_CLOCK_SKEW_MILLIS;
     }
 
     private static String offset(long aheadMillis) {

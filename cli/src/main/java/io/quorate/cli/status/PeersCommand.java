@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate peers}: lists the peers of a node, adds one, or bans one. */
 @Command(
         name = "peers",
-        header = "List the peers of a node; add one, or ban one.",
+        header = "List, add or ban the peers of a node.",
         footer = {
             "",
             "Examples:",
@@ -37,7 +37,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
     }
 
     @Override
-    protected Peers ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected Peers execute(RpcClient client, Terminal terminal) throws InterruptedException {
         return client.call("net.peers", Peers.class);
     }
 
@@ -47,7 +47,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
             terminal.show("no peers: see quorate diagnose");
             return;
         }
-        terminal.show(line("validator", "direction", "height", "received", "sent", "faults", "peer id", "address"));
+        terminal.show(line("validator", "direction", "height", "received", "sent", "penalty", "peer id", "address"));
         for (Peer peer : answer.peers()) {
             terminal.show(line(
                     peer.validator().orElse("-"),
@@ -62,7 +62,7 @@ public final class PeersCommand extends ClientCommand<Peers> {
     }
 
     private static String line(Object... parts) {
-        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %6s  %-52s %s", parts);
+        return String.format(Locale.ROOT, "%-16s %-9s %9s %9s %9s %7s  %-52s %s", parts);
     }
 
     static String bytes(long count) {
@@ -80,26 +80,25 @@ public final class PeersCommand extends ClientCommand<Peers> {
 
     @Command(
             name = "add",
-            header = "Have the node dial a peer whenever it is not connected, until the node stops.",
+            header = "Add a persistent peer, which the node reconnects to until it stops.",
             footer = {
                 "",
-                "To keep a peer over restarts, name it in --reserved-nodes.",
+                "To keep a peer across restarts, add it to --reserved-nodes.",
                 "",
                 "Example:",
                 "  quorate peers add /dns4/node.example.org/tcp/30333/p2p/PEER_ID"
             })
     int add(
             @Mixin ClientOptions node,
-            @Parameters(paramLabel = "ADDRESS", description = "Its address, with its peer id at the end.")
+            @Parameters(paramLabel = "ADDRESS", description = "The peer's address, ending in its peer id.")
                     String address)
             throws InterruptedException {
         var result = node.client().call("net.addPeer", Json.object().put("address", address), Added.class);
         if (!node.printed(result, terminal)) {
             terminal.show(
                     result.added()
-                            ? "the node dials " + result.id()
-                                    + ", unless it has banned it: quorate peers shows when it is connected"
-                            : "not added: the address is known already, is this node's own, or there are too many");
+                            ? "connecting to " + result.id() + " unless it is banned: check with quorate peers"
+                            : "not added: the address is already known or is this node's own, or the limit" + " is reached");
         }
         return result.added() ? 0 : 1;
     }
@@ -110,12 +109,12 @@ public final class PeersCommand extends ClientCommand<Peers> {
             footer = {"", "Example:", "  quorate peers ban PEER_ID --time 2h"})
     int ban(
             @Mixin ClientOptions node,
-            @Parameters(paramLabel = "PEER_ID", description = "Its peer id, as quorate peers shows it.") String peer,
+            @Parameters(paramLabel = "PEER_ID", description = "The peer id, as shown by quorate peers.") String peer,
             @Option(
                             names = "--time",
                             paramLabel = "TIME",
                             defaultValue = "1h",
-                            description = "How long, like 30m or 2h. Default: ${DEFAULT-VALUE}.")
+                            description = "Duration of the ban, such as 30m or 2h. Default: ${DEFAULT-VALUE}.")
                     String time)
             throws InterruptedException {
         long seconds = OperatorException.check("--time: \"" + time + "\" ", () -> Durations.parse(time))

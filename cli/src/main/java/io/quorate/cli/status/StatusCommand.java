@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate status}: shows the state of a node and its chain. */
 @Command(
         name = "status",
-        header = "Show a node on one screen: height, view, peers, validators.",
+        header = "Show a node's status: height, view, peers and validators.",
         footer = {"", "Example:", "  quorate status --rpc http://127.0.0.1:9945"})
 public final class StatusCommand implements Callable<Integer> {
     private final Terminal terminal;

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Shows a node on one screen. Of each validator it tells whether it is connected, and whether it votes.
+ * Formats a node's status, including whether each validator is connected and voting.
  *
  * @param url the node's address
- * @param all the answers of the RPC methods that {@link StatusCommand} calls
+ * @param all the results of the RPC methods that {@link StatusCommand} calls
  */
 record StatusText(String url, Answers all) {
     /** A peer sends something every 5 s (network.md, Defence). */
@@ -46,9 +46,7 @@ record StatusText(String url, Answers all) {
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
                                 + state.syncTarget().orElseThrow()
                         : ""));
-        lines.add("consensus   epoch " + state.epoch() + ", view "
-                + state.view() + ", led by " + state.leader().label() + ", waits for "
-                + state.waitingFor());
+        lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader " + state.leader().label() + ", waiting for " + state.waitingFor());
         if (all.health().reason().isPresent()) {
             lines.add("problem     " + all.health().reason().orElseThrow());
         }
@@ -58,18 +56,18 @@ record StatusText(String url, Answers all) {
                         + summary.decided() + " of "
                         + summary.decisions()
                         + " decisions decided, " + summary.keys() + " keys")
-                .orElse("ledger      cannot be read now: see quorate diagnose"));
+                .orElse("ledger      unavailable: see quorate diagnose"));
         addValidators(lines);
         addPeers(lines);
         return lines;
     }
 
-    /** What a node is in the validator set: a validator has an index, and may have no name. */
+    /** A node's role in the validator set: a validator has an index, and may have no name. */
     static String self(ConsensusReport state, Health health) {
         return switch (signing(health)) {
             case STOPPED -> "a stopped node";
             case WRONG_KEY -> "a validator without its key (see quorate diagnose)";
-            default -> state.self().isPresent() ? state.self().orElseThrow().label() : "follows only";
+            default -> state.self().isPresent() ? state.self().orElseThrow().label() : "full node";
         };
     }
 
@@ -92,13 +90,23 @@ record StatusText(String url, Answers all) {
 
     private void addValidators(List<String> lines) {
         Validators set = all.validators();
-        lines.add("validators  power " + set.totalPower() + ", a quorum is "
-                + set.quorumPower() + ", lies tolerated up to "
-                + set.toleratedPower());
+        lines.add("validators  power " + set.totalPower() + ", quorum " + set.quorumPower() + "; Byzantine faults tolerated: " + toleratedFaults(set) + " of " + set.validators().size());
         set.validators()
                 .forEach(each -> lines.add(String.format(
                         Locale.ROOT, "  %-10s power %-6s %s", each.member().label(), each.power(), activity(each))));
     }
+
+    /** The worst case, in which the validators with the most voting power are the Byzantine ones. */
+    private static int toleratedFaults(Validators set) {
+long[] powers = set.validators().stream().mapToLong(each -> each.power().units()).sorted().toArray();
+long remaining = set.toleratedPower().units();
+int faults = 0;
+for (int i = powers.length - 1; i >= 0 && powers[i] <= remaining; i--) {
+remaining -= powers[i];
+faults++;
+}
+return faults;
+}
 
     private boolean is(Progress progress) {
         return all.health().progress().equals(progress.name());
@@ -110,14 +118,14 @@ record StatusText(String url, Answers all) {
         if (is(Progress.STOPPED)
                 || is(Progress.DISK_STALLED)
                 || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
-            return "this node cannot tell what it does now";
+            return "status unknown to this node";
         }
         Health health = all.health();
         if (health.wrongKey().contains(validator.member())) {
-            return "runs, but not with the key that the chain names for it";
+            return "running with a key other than the one on chain";
         }
         if (health.notConnected().contains(validator.member())) {
-            return "nothing comes from a node with its key";
+            return "not connected";
         }
         Optional<SilentValidator> silent = health.notVoting().stream()
                 .filter(one -> one.member().equals(validator.member()))
@@ -127,9 +135,8 @@ record StatusText(String url, Answers all) {
         }
         return validator
                 .lastVote()
-                .map(vote -> "votes: " + vote.kind().verb() + " in view " + vote.view() + ", "
-                        + seconds(vote.agoMillis()) + " ago")
-                .orElse("connected, but this node has heard no vote of it in this epoch yet");
+                .map(vote -> "last vote: " + vote.kind().verb() + " in view " + vote.view() + ", " + seconds(vote.agoMillis()) + " ago")
+                .orElse("connected, no vote received in this epoch yet");
     }
 
     private void addPeers(List<String> lines) {
@@ -147,7 +154,7 @@ record StatusText(String url, Answers all) {
 
     /** A remark on a silent peer, to follow its address; empty for other peers. */
     static String silence(Peer peer) {
-        return isSilent(peer) ? ", last heard " + seconds(peer.silentMillis()) + " ago" : "";
+        return isSilent(peer) ? ", last seen " + seconds(peer.silentMillis()) + " ago" : "";
     }
 
     private static String seconds(long millis) {

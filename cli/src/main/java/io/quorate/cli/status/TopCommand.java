@@ -29,8 +29,8 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate top}: shows a node and the other validators, and redraws every second. */
 @Command(
         name = "top",
-        header = "Watch a node: its rate, the current view, and when each validator was heard.",
-        description = {"Redraws every second until Ctrl-C. If the output is no terminal, prints once and ends.", ""},
+        header = "Watch a node: block rate, current view, and each validator's last vote.",
+        description = {"Redraws every second until Ctrl-C. If the output is not a terminal, prints once and exits.", ""},
         footer = {"", "Example:", "  quorate top --rpc http://127.0.0.1:9945"})
 public final class TopCommand implements Callable<Integer> {
     private static final int REDRAW_SECONDS = 1;
@@ -45,7 +45,7 @@ public final class TopCommand implements Callable<Integer> {
     }
 
     /**
-     * What a node said at one moment.
+     * One sample of a node's state.
      *
      * @param nanos when, by this process's clock
      */
@@ -94,7 +94,7 @@ public final class TopCommand implements Callable<Integer> {
                 lines = lines(client.shown(), now, Optional.of(last));
                 last = now;
             } catch (IOException | RpcErrorException e) {
-                lines = List.of("no answer from " + client.shown() + "; trying again");
+                lines = List.of("no response from " + client.shown() + "; retrying");
             }
             screen.draw(
                     lines.stream().map(line -> line.replaceAll("\\p{C}", "?")).toList(),
@@ -111,12 +111,10 @@ public final class TopCommand implements Callable<Integer> {
                 + (state.syncTarget().isPresent()
                         ? ", catching up to " + state.syncTarget().orElseThrow()
                         : "")
-                + ", " + state.pendingTransactions() + " transactions wait");
-        lines.add("epoch " + state.epoch() + ", view " + state.view() + ", led by "
-                + state.leader().label()
-                + ", waits for " + state.waitingFor());
+                + ", " + state.pendingTransactions() + " pending transactions");
+        lines.add("epoch " + state.epoch() + ", view " + state.view() + ", leader " + state.leader().label() + ", waiting for " + state.waitingFor());
         lines.add("");
-        lines.add(line("validator", "power", "heard in epoch", "connected", "height", "received", "sent"));
+        lines.add(line("validator", "power", "last vote", "connected", "height", "received", "sent"));
         Map<PeerId, Peer> others = new LinkedHashMap<>();
         now.peers().peers().forEach(peer -> others.put(peer.id(), peer));
         for (ValidatorLine validator : now.validators().validators()) {
@@ -133,7 +131,7 @@ public final class TopCommand implements Callable<Integer> {
                             .map(vote -> String.format(Locale.ROOT, "%.1f s ago", vote.agoMillis() / 1e3))
                             .orElse("not yet"),
                     isSelf
-                            ? "itself"
+                            ? "self"
                             : peer.filter(found -> !StatusText.isSilent(found))
                                     .map(found -> found.direction())
                                     .orElse(now.health().wrongKey().contains(validator.member()) ? "wrong key" : "no"),

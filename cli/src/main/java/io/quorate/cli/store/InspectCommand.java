@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate inspect}: serves the RPC of a stopped node. */
 @Command(
         name = "inspect",
-        header = "Serve the RPC over what a stopped or crashed node left on its disk; change nothing.",
+        header = "Serve read-only RPC from the data of a stopped or crashed node.",
         description = {
-            "All commands that read work as with a running node: status, decision, kv get, receipt. /health answers 503.",
+            "Read-only commands work as with a running node: status, decision, kv get, receipt. /health" + " returns 503.",
             "Nothing is verified: see quorate verify --base-path.",
             ""
         },
@@ -54,7 +54,7 @@ public final class InspectCommand implements Callable<Integer> {
             names = "--rpc-port",
             paramLabel = "PORT",
             defaultValue = "9944",
-            description = "Where to serve, on this machine only. Default: ${DEFAULT-VALUE}.")
+            description = "RPC port, bound to loopback. Default: ${DEFAULT-VALUE}.")
     private int port;
 
     @Mixin
@@ -67,7 +67,7 @@ public final class InspectCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (port < 0 || port > 65_535) {
-            throw OperatorException.usage("--rpc-port " + port + ": it is 0 to 65535");
+            throw OperatorException.usage("--rpc-port " + port + ": must be between 0 and 65535");
         }
         CountDownLatch stop = new CountDownLatch(1);
         Signals.on("TERM", stop::countDown);

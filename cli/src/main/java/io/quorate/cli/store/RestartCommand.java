@@ -34,11 +34,10 @@ import picocli.CommandLine.Option;
 /** {@code quorate restart}: chain-restart.md, More than a third is lost for good. */
 @Command(
         name = "restart",
-        header = "Restart a chain that has lost its quorum for good.",
+        header = "Restart a chain that has permanently lost its quorum.",
         synopsisSubcommandLabel = "COMMAND",
         description =
-                "%nMakes a new chain with other validators from the last final state of the old one. This is the last"
-                        + " resort: read docs/chain-restart.md first.%n",
+                "%nCreates a new chain with a different validator set from the last final state of the" + " old one. This is a last resort: read docs/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
 public record RestartCommand(Terminal terminal) {
     static final String PLAN =
@@ -74,7 +73,7 @@ public record RestartCommand(Terminal terminal) {
                         "cannot read " + file,
                         () -> ChainRestart.from(file, modules.load(verifier.genesis()), verifier, scratch));
             } catch (IllegalArgumentException e) {
-                throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+                throw OperatorException.failure(file + " was rejected: " + e.getMessage(), e);
             }
         }
     }
@@ -82,7 +81,7 @@ public record RestartCommand(Terminal terminal) {
     @Command(
             name = "plan",
             header = "Write the genesis file of the new chain. No node is changed.",
-            description = "%nAll who give the same block and the same validators get the same file.%n",
+            description = "%nThe output is deterministic: the same block and validators produce the same file.%n",
             sortOptions = false,
             footer = {"", "Example:", PLAN})
     int plan(
@@ -90,13 +89,13 @@ public record RestartCommand(Terminal terminal) {
             @Option(
                             names = "--keep",
                             paramLabel = "NAME[,NAME...]",
-                            description = "Old validators that stay, with their keys and stake.")
+                            description = "Old validators to keep, with their keys and stake.")
                     Optional<String> kept,
             @Mixin MemberOptions added,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path out) {
         if (kept.isEmpty() && added.members().isEmpty()) {
-            throw OperatorException.usage("restart plan: a chain needs validators: give --keep or --validator");
+            throw OperatorException.usage("restart plan: no validators specified: pass --keep or --validator");
         }
         List<Genesis.Member> members = new ArrayList<>(added.members());
         SnapshotVerifier verifier = source.verifier();
@@ -127,19 +126,17 @@ public record RestartCommand(Terminal terminal) {
                 old.stream().filter(member -> member.name().equals(name)).toList();
         if (found.size() > 1) {
             throw OperatorException.usage(
-                    "--keep " + name + ": several validators have this name; give the keys with --validator");
+                    "--keep " + name + ": several validators have this name; pass the keys with --validator");
         }
         return found.stream()
                 .findFirst()
-                .orElseThrow(() -> OperatorException.usage("--keep " + name
-                        + ": there is no such validator, or it is jailed; "
-                        + Nearest.hint(
+                .orElseThrow(() -> OperatorException.usage("--keep " + name + ": unknown or jailed validator; " + Nearest.hint(
                                 name, old.stream().map(Genesis.Member::name).toList())));
     }
 
     @Command(
             name = "apply",
-            header = "Fill a new base path with the first state of the new chain.",
+            header = "Initialize a new base path with the initial state of the new chain.",
             description =
                     "%nChecks that the new genesis has the certified state and the rules of the old chain. After an"
                             + " interruption, run it again.%n",
@@ -149,25 +146,25 @@ public record RestartCommand(Terminal terminal) {
         Genesis genesis = chain.genesis();
         if (genesis.restart().isEmpty()) {
             throw OperatorException.usage(
-                    "--chain names no restarted chain: give the file that quorate restart plan wrote");
+                    "--chain is not a restarted chain: pass the file that quorate restart plan wrote");
         }
         SnapshotVerifier verifier = source.verifier();
         try {
-            fill(base.path(), genesis, source, verifier);
+            initialize(base.path(), genesis, source, verifier);
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }
         showTrust(verifier);
-        terminal.print(base.path() + " has the first state of the new chain");
+        terminal.print(base.path() + " has the initial state of the new chain");
         return 0;
     }
 
-    private void fill(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
+    private void initialize(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
         try (BasePath target = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(target)) {
                 throw OperatorException.failure(
                         path
-                                + " has blocks already: start the node if they are of the new chain, or choose another --base-path");
+                                + " already contains blocks: start the node if they belong to the new" + " chain, or choose another --base-path");
             }
             FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
             Path scratch = target.root().resolve("restarting");
@@ -191,9 +188,9 @@ public record RestartCommand(Terminal terminal) {
     private void show(Genesis genesis, List<Genesis.Member> old) {
         terminal.print(GenesisCommand.line(genesis.restart().orElseThrow()));
         for (Genesis.Member member : genesis.members()) {
-            show(old.contains(member) ? "stays" : "new", member);
+            show(old.contains(member) ? "kept" : "new", member);
         }
-        old.stream().filter(member -> !genesis.members().contains(member)).forEach(member -> show("left out", member));
+        old.stream().filter(member -> !genesis.members().contains(member)).forEach(member -> show("removed", member));
         terminal.print("chain id    " + genesis.chain());
     }
 

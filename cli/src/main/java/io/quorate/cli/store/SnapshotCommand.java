@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "A node makes snapshots by itself, in snapshots/ below its base path. Export one to start another node from it.",
+            "A node takes snapshots automatically, in snapshots/ under its base path. Export one to" + " start another node from it.",
             ""
         },
         footer = {
@@ -55,20 +55,20 @@ import picocli.CommandLine.Option;
 public record SnapshotCommand(Terminal terminal) {
     @Command(
             name = "list",
-            header = "List the snapshots of a node, the oldest first.",
+            header = "List the snapshots of a node, oldest first.",
             footer = {"", "Example:", "  quorate snapshot list --base-path DIR"})
     int list(@Mixin BasePathOption base) {
         Path path = base.existing();
         List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
         for (Path snapshot : known) {
-            terminal.print("height " + snapshot.getFileName() + "  made "
+            terminal.print("height " + snapshot.getFileName() + "  created "
                     + FileErrors.explain("cannot read " + snapshot, () -> Files.getLastModifiedTime(snapshot))
                             .toInstant()
                             .truncatedTo(ChronoUnit.SECONDS)
                     + "  " + snapshot);
         }
         if (known.isEmpty()) {
-            terminal.print("none made here yet: a node makes one every --snapshot-interval heights");
+            terminal.print("no snapshots yet: a node takes one every --snapshot-interval blocks");
         }
         return 0;
     }
@@ -78,7 +78,7 @@ public record SnapshotCommand(Terminal terminal) {
             header = "Write a snapshot to a file that another node can start from.",
             description = {
                 "",
-                "While the node runs, this is its newest snapshot; once it has stopped, its present state.",
+                "Exports the latest snapshot of a running node, or the current state of a stopped one.",
                 ""
             },
             footer = {"", "Example:", "  quorate snapshot export --base-path DIR --chain mine.json --out state.snapshot"
@@ -87,14 +87,14 @@ public record SnapshotCommand(Terminal terminal) {
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
             @Mixin TrustedOption trusted,
-            @Option(names = "--height", paramLabel = "N", description = "Another snapshot: see quorate snapshot list.")
+            @Option(names = "--height", paramLabel = "N", description = "Export the snapshot at this height: see quorate snapshot list.")
                     Optional<Long> height,
-            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Must not exist yet.")
+            @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path file) {
         Path path = base.existing();
         Genesis genesis = chain.genesis();
         if (Files.exists(file)) {
-            throw OperatorException.failure("cannot write " + file + ": it exists already");
+            throw OperatorException.failure("cannot write " + file + ": it already exists");
         }
         try (BasePath source = height.map(number -> open(path, number)).orElseGet(() -> newest(path));
                 RocksBlockStore store = Stores.openReadOnly(source, genesis, RocksLimits.SMALL)) {
@@ -129,8 +129,7 @@ public record SnapshotCommand(Terminal terminal) {
                 .filter(snapshot -> snapshot.endsWith(Long.toString(height)))
                 .findFirst()
                 .map(BasePath::openReadOnly)
-                .orElseThrow(() -> OperatorException.failure("there is no snapshot of height " + height
-                        + ": see quorate snapshot list --base-path " + path));
+                .orElseThrow(() -> OperatorException.failure("no snapshot at height " + height + ": see quorate snapshot list --base-path " + path));
     }
 
     /** The base path itself, or its newest snapshot if a node uses it. */
@@ -141,7 +140,7 @@ public record SnapshotCommand(Terminal terminal) {
             List<Path> known = FileErrors.explain("cannot read " + path, () -> Snapshots.in(path));
             if (known.isEmpty()) {
                 throw new StorageException(
-                        inUse.getMessage() + "; or wait for its first snapshot, which can be exported meanwhile",
+                        inUse.getMessage() + "; or wait for its first snapshot, which can be exported while it runs",
                         inUse);
             }
             return BasePath.openReadOnly(known.get(known.size() - 1));
@@ -150,7 +149,7 @@ public record SnapshotCommand(Terminal terminal) {
 
     @Command(
             name = "import",
-            header = "Fill a new node's base path from a file, after verifying it.",
+            header = "Verify a snapshot file, and initialize a new base path from it.",
             footer = {"", "Example:", "  quorate snapshot import --base-path NEW --chain mine.json --in state.snapshot"
             })
     int importFile(
@@ -158,36 +157,33 @@ public record SnapshotCommand(Terminal terminal) {
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
             @Mixin ModuleOption modules,
-            @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
+            @Option(names = "--in", required = true, paramLabel = "FILE", description = "The exported snapshot file.")
                     Path file) {
         SnapshotVerifier verifier = trust.verifier(chain.genesis());
         BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, base.path());
-        terminal.print(base.path() + " begins with the state of block " + header.height() + " (" + header.id()
-                + "), verified " + TrustedOption.from(verifier.start())
-                + "; start a node there, and it fetches the later blocks");
+        terminal.print(base.path() + " was initialized with the state of block " + header.height() + " (" + header.id() + "), verified " + TrustedOption.from(verifier.start()) + "; start a node there to sync the later blocks");
         TrustedOption.note(verifier.start(), terminal);
         return 0;
     }
 
     @Command(
             name = "verify",
-            header = "Check that a file holds the whole state of a final block.",
+            header = "Verify that a file contains the complete state of a finalized block.",
             description = {"", "This writes the state to a temporary directory, which is deleted at the end.", ""},
             footer = {"", "Example:", "  quorate snapshot verify --chain mine.json --in state.snapshot"})
     int verify(
             @Mixin ChainOption chain,
             @Mixin SnapshotTrustOptions trust,
             @Mixin ModuleOption modules,
-            @Option(names = "--in", required = true, paramLabel = "FILE", description = "What export wrote.")
+            @Option(names = "--in", required = true, paramLabel = "FILE", description = "The exported snapshot file.")
                     Path file) {
         Genesis genesis = chain.genesis();
         SnapshotVerifier verifier = trust.verifier(genesis);
         Path temporary =
-                FileErrors.explain("cannot make a temporary directory", () -> Files.createTempDirectory("quorate-"));
+                FileErrors.explain("cannot create a temporary directory", () -> Files.createTempDirectory("quorate-"));
         try {
             BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary);
-            terminal.print("valid: the whole state of block " + header.height() + " (" + header.id() + ") of chain "
-                    + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
+            terminal.print("valid: the complete state of block " + header.height() + " (" + header.id() + ") of chain " + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
             TrustedOption.note(verifier.start(), terminal);
             return 0;
         } finally {
@@ -198,14 +194,14 @@ public record SnapshotCommand(Terminal terminal) {
     private static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, Path path) {
         try (BasePath base = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(base)) {
-                throw OperatorException.failure(path + " has blocks already: choose another --base-path");
+                throw OperatorException.failure(path + " already contains blocks: choose another --base-path");
             }
             FileSigningJournal.verify(base, verifier.genesis().chain());
             return FileErrors.explain("cannot read " + file, () -> SnapshotFile.restore(file, chain, verifier, base));
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(file + " is refused: " + e.getMessage(), e);
+            throw OperatorException.failure(file + " was rejected: " + e.getMessage(), e);
         }
     }
 

@@ -23,7 +23,7 @@ final class SnapshotTrustOptions {
             names = "--old-base-path",
             paramLabel = "DIR",
             description =
-                    "Your own stopped node, which is only read. The snapshot must follow from its last final block, or from --trusted if that is later.")
+                    "Base path of your own stopped node, opened read-only. The snapshot must descend" + " from its last final block, or from --trusted if that is later.")
     private Optional<Path> own = Optional.empty();
 
     @Mixin

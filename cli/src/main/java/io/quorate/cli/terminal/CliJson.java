@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /** JSON for requests and for {@code --json} output. */
 public final class CliJson {
-    /** A mapper takes a tenth of a second to start, and a command that only builds a tree needs none. */
+    /** Initialized lazily: a mapper takes 100 ms to create, and a command that only builds a tree needs none. */
     private static final class Lazy {
         static final JsonMapper MAPPER = new JsonMapper();
     }

@@ -39,8 +39,8 @@ public final class SystemText {
     public static void check(String what, CharSequence text) {
         boolean utf8 = "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
         if (text.chars().anyMatch(character -> character == UNREADABLE || (character > 0x7F && !utf8))) {
-            throw OperatorException.usage(what + " can't be read as UTF-8"
-                    + (utf8 ? ": write it in that encoding" : " in this locale: set LC_ALL=C.UTF-8"));
+            throw OperatorException.usage(what + " cannot be decoded as UTF-8"
+                    + (utf8 ? ": convert it to UTF-8" : " in this locale: set LC_ALL=C.UTF-8"));
         }
     }
 }

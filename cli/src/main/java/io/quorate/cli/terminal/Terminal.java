@@ -53,7 +53,7 @@ public record Terminal(
     }
 
     /**
-     * Prints a line with text from others. Replaces control characters, so that the text cannot steer the terminal or
+     * Prints a line with untrusted text. Replaces control characters, so that the text cannot control the terminal or
      * fake another line.
      */
     public void show(String line) {

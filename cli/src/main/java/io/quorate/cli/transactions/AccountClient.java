@@ -42,8 +42,8 @@ import java.util.Optional;
 
 /** Signs transactions locally with an account's key and submits them through a node. The node never sees the key. */
 public record AccountClient(RpcClient client, Signer account, ChainId chain, Optional<ReceiptTrust> verifier) {
-    private static final Duration LIFETIME = Duration.ofMinutes(2);
-    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final Duration TRANSACTION_LIFETIME = Duration.ofMinutes(2);
+    private static final Duration FINALITY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Creates a client that signs for whatever chain the node says it is on, and trusts the node's results. */
     public AccountClient(RpcClient client, Signer account) throws InterruptedException {
@@ -91,9 +91,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
         }
         Outcome.Proven proven = proven(verifier.get(), topic);
         if (done.height().isAfter(proven.under().height())) {
-            throw OperatorException.failure("the transaction is final in block " + done.height()
-                    + ", and the node proves the decision " + Quoted.of(topic) + " only as of block "
-                    + proven.under().height());
+            throw OperatorException.failure("the transaction is final in block " + done.height() + ", but the node proves the decision " + Quoted.of(topic) + " only as of block " + proven.under().height());
         }
         Decision decision = SecretBallot.decision(topic, proven.claim());
         BlockHeader block = proven.under();
@@ -119,7 +117,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                     .filter(kind::isInstance)
                     .map(kind::cast)
                     .orElseThrow(() -> OperatorException.failure(
-                            "what is said to be the result of transaction " + id + " is no result of what was sent"));
+                            "the reported result of transaction " + id + " does not match the operation that was sent"));
         }
 
         /** Decodes a result; empty if this version does not know its type. */
@@ -151,7 +149,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     /** Like {@link #perform(Operation...)}, for operations of any of these modules. */
     Done perform(ModuleSchemas schemas, Operation... operations) throws InterruptedException {
         return client.typed("tx.submit", node -> {
-            TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(LIFETIME));
+            TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(TRANSACTION_LIFETIME));
             List.of(operations).forEach(builder::add);
             Transaction transaction = builder.sign(account);
             Submission.Final answer = finalized(node, transaction);
@@ -174,7 +172,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     private Submission.Final finalized(QuorateClient node, Transaction transaction)
             throws RpcErrorException, InterruptedException {
         try {
-            Submission status = node.submit(transaction, WAIT);
+            Submission status = node.submit(transaction, FINALITY_TIMEOUT);
             if (status instanceof Submission.Final answer) {
                 return answer;
             }
@@ -197,7 +195,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
             return trust.prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
         } catch (RpcErrorException e) {
             throw inDoubt(
-                    "the node reports the transaction as final, but gives no receipt (" + RpcClient.describe(e) + ")",
+                    "the node reports the transaction as final, but returned no receipt (" + RpcClient.describe(e) + ")",
                     transaction,
                     e);
         } catch (IOException e) {
@@ -207,7 +205,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
 
     private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
         return OperatorException.failure(
-                problem + "; before you repeat this, see " + statusCommand(transaction), cause);
+                problem + "; before retrying, check " + statusCommand(transaction), cause);
     }
 
     private static String statusCommand(Transaction transaction) {
@@ -215,13 +213,12 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                 + Instant.ofEpochMilli(transaction.expiry().millis());
     }
 
-    /** What to do about a failure. A module's sentence names no commands. */
+    /** A hint for a failure, since a module's error messages do not mention commands. */
     static String advice(String code, PublicKey sender, List<Operation> operations) {
         boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
                 && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
         return needsGrant
-                ? "; join once a quorum of the validators has signed its grant. See who has: quorate validator grant"
-                        + " --account " + sender.address().toHex() + " --stake N"
+                ? "; join once a quorum of the validators has signed its grant. List the signatures with:" + " quorate validator grant --account " + sender.address().toHex() + " --stake N"
                 : "";
     }
 

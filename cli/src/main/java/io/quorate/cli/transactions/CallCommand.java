@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "call",
         header = "Call a module, and wait until the call is final.",
         description =
-                "%nThe node's account signs, or you with --key. No jar is needed. With --key, also give --chain: otherwise the node is trusted to describe the module's messages.%n",
+                "%nSigned by the node's account, or locally with --key. No jar is needed. With --key," + " also pass --chain: otherwise the node is trusted to describe the module's messages.%n",
         sortOptions = false,
         footer = {
             "",
@@ -46,7 +46,7 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     }
 
     @Override
-    protected ModuleAnswers.Called ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected ModuleAnswers.Called execute(RpcClient client, Terminal terminal) throws InterruptedException {
         JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isEmpty()) {

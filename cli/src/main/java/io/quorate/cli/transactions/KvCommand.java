@@ -51,7 +51,7 @@ public final class KvCommand {
 
     @Command(
             name = "put",
-            header = "Set the value of a key; the node's account signs, or you with --key.",
+            header = "Set the value of a key; signed by the node's account, or locally with --key.",
             footer = {
                 "",
                 "Examples:",
@@ -61,8 +61,8 @@ public final class KvCommand {
     int put(
             @Mixin ClientOptions node,
             @Mixin SigningOptions signing,
-            @Parameters(index = "0", paramLabel = "KEY", description = "The first writer owns it.") String key,
-            @Parameters(index = "1", paramLabel = "VALUE", description = "Text.") String value)
+            @Parameters(index = "0", paramLabel = "KEY", description = "The key. Its first writer owns it.") String key,
+            @Parameters(index = "1", paramLabel = "VALUE", description = "The value, as text.") String value)
             throws InterruptedException {
         RpcClient client = node.client();
         Optional<AccountClient> account = signing.account(client, terminal);

@@ -73,7 +73,7 @@ public final class OperationJson {
             case "pruneDecision" -> new QuorumOperation.PruneDecision(text("decision"));
             default ->
                 throw OperatorException.usage(
-                        "there is no operation \"" + kind + "\": it is one of " + String.join(", ", KINDS));
+                        "unknown operation \"" + kind + "\": expected one of " + String.join(", ", KINDS));
         };
     }
 
@@ -84,7 +84,7 @@ public final class OperationJson {
                 .map(JsonNode::booleanValue)
                 .orElse(false);
         if (absent && value.isPresent()) {
-            throw new IllegalArgumentException("\"absent\" and \"expected\" contradict each other");
+            throw new IllegalArgumentException("\"absent\" and \"expected\" are mutually exclusive");
         }
         return absent
                 ? Optional.of(new KvOperation.Expected.Absent())
@@ -95,11 +95,11 @@ public final class OperationJson {
         Optional<JsonNode> listed = optional("instances");
         Optional<Integer> total = total();
         if (listed.isPresent() && total.isPresent()) {
-            throw new IllegalArgumentException("\"instances\" and \"totalInstances\" contradict each other");
+            throw new IllegalArgumentException("\"instances\" and \"totalInstances\" are mutually exclusive");
         }
         Optional<Electorate> grouped = groups();
         if (grouped.isPresent() && (listed.isPresent() || total.isPresent())) {
-            throw new IllegalArgumentException("\"groups\" contradict \"instances\" and \"totalInstances\"");
+            throw new IllegalArgumentException("\"groups\" cannot be combined with \"instances\" or \"totalInstances\"");
         }
         Electorate electorate = grouped.orElseGet(() -> listed.isPresent()
                 ? new Electorate.Listed(texts("instances", listed.get()))
@@ -131,7 +131,7 @@ public final class OperationJson {
             return new BallotRule.Secret(time("commitDeadlineMillis"), time("revealDeadlineMillis"));
         }
         if (kind.filter(word -> !word.equals("open")).isPresent()) {
-            throw new IllegalArgumentException("\"ballot\" is open or secret");
+            throw new IllegalArgumentException("\"ballot\" must be open or secret");
         }
         return new BallotRule.Open(number("deadlineMillis").map(BlockTime::new));
     }
@@ -148,27 +148,27 @@ public final class OperationJson {
     private Optional<Integer> integer(String name) {
         return optional(name)
                 .map(value ->
-                        required(name, "a whole number", value, value.isIntegralNumber() && value.canConvertToInt()))
+                        required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToInt()))
                 .map(JsonNode::intValue);
     }
 
     private Optional<Long> number(String name) {
         return optional(name)
                 .map(value ->
-                        required(name, "a whole number", value, value.isIntegralNumber() && value.canConvertToLong()))
+                        required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToLong()))
                 .map(JsonNode::longValue);
     }
 
     private Optional<String> optionalText(String name) {
         return optional(name)
-                .map(value -> required(name, "a text", value, value.isTextual()))
+                .map(value -> required(name, "a string", value, value.isTextual()))
                 .map(JsonNode::textValue);
     }
 
     /** Never converts between types, so that the signed operation is exactly the written one. */
     private static JsonNode required(String name, String what, JsonNode value, boolean fits) {
         if (!fits) {
-            throw new IllegalArgumentException("\"" + name + "\" is " + what + ", not " + value);
+            throw new IllegalArgumentException("\"" + name + "\" must be " + what + ", not " + value);
         }
         return value;
     }
@@ -177,7 +177,7 @@ public final class OperationJson {
         var unused = required(name, "a list", array, array.isArray());
         List<String> texts = new ArrayList<>();
         array.forEach(each -> texts.add(
-                required(name, "a list of texts", each, each.isTextual()).textValue()));
+                required(name, "a list of strings", each, each.isTextual()).textValue()));
         return texts;
     }
 
@@ -191,7 +191,7 @@ public final class OperationJson {
                 return each;
             }
         }
-        throw new IllegalArgumentException("\"" + name + "\" can't be \"" + word.get() + "\"");
+        throw new IllegalArgumentException("\"" + name + "\" cannot be \"" + word.get() + "\"");
     }
 
     private static Bytes utf8(String text) {
@@ -202,7 +202,7 @@ public final class OperationJson {
         return optional(name)
                 .filter(JsonNode::isTextual)
                 .map(JsonNode::textValue)
-                .orElseThrow(() -> OperatorException.usage("an operation lacks the text \"" + name + "\""));
+                .orElseThrow(() -> OperatorException.usage("an operation is missing the string \"" + name + "\""));
     }
 
     private byte[] hex(String name) {
@@ -210,7 +210,7 @@ public final class OperationJson {
         try {
             return HexFormat.of().parseHex(text);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("\"" + name + "\" is hexadecimal, not \"" + text + "\"", e);
+            throw new IllegalArgumentException("\"" + name + "\" must be hexadecimal, not \"" + text + "\"", e);
         }
     }
 
@@ -223,7 +223,7 @@ public final class OperationJson {
     private void requireAllRead(String kind) {
         json.fieldNames().forEachRemaining(name -> {
             if (!read.contains(name)) {
-                throw OperatorException.usage(kind + " has no \"" + name + "\"");
+                throw OperatorException.usage(kind + " has no parameter \"" + name + "\"");
             }
         });
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "query",
         header = "Query a module on a node's final state.",
-        description = "%nThe answer is not proven. For a proof of an entry, see quorate receipt --table.%n",
+        description = "%nThe result is not proven. For a proof of an entry, see quorate receipt --table.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate query quorum '{\"decision\": \"upgrade-7\"}'"})
 public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
@@ -35,7 +35,7 @@ public final class QueryCommand extends ClientCommand<ModuleAnswers.Answered> {
     }
 
     @Override
-    protected ModuleAnswers.Answered ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected ModuleAnswers.Answered execute(RpcClient client, Terminal terminal) throws InterruptedException {
         JsonNode message = OperatorException.check("", () -> Json.read(json.getBytes(StandardCharsets.UTF_8)));
         ModuleAnswers.Answered answer = consistency
                 .forRead(client)

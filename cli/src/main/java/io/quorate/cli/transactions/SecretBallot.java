@@ -66,7 +66,7 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
         if (!(claim instanceof Receipt.Entry entry
                 && entry.kind().equals(LedgerEntries.DECISION)
                 && entry.name().equals(topic))) {
-            throw OperatorException.failure("the node's receipt is not of the decision " + Quoted.of(topic));
+            throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic));
         }
         byte[] record = entry.value()
                 .orElseThrow(
@@ -75,8 +75,7 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
             return Decision.fromBytes(record);
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
-                    "the decision " + Quoted.of(topic)
-                            + " is of a ledger that this version does not know: update quorate",
+                    "the decision " + Quoted.of(topic) + " has a format that this version does not support: update quorate",
                     e);
         }
     }

@@ -29,10 +29,9 @@ import picocli.CommandLine.Parameters;
         name = "send",
         header = "Sign operations with your own key, and send them as one transaction.",
         description = {
-            "%nThe operations are applied all or none. Each is an object in a JSON array (or one object alone), by its"
-                    + " \"operation\":",
+            "%nThe operations are applied atomically. The input is a JSON object or an array of objects," + " each with an \"operation\":",
             "registerInstance, openDecision, castVote, commitBallot, revealBallot, putValue, deleteValue, pruneDecision;",
-            "its other members are the parameters of the RPC method that does the same (docs/ledger.md).%n"
+            "the other members are the parameters of the corresponding RPC method (docs/ledger.md).%n"
         },
         sortOptions = false,
         footer = {
@@ -60,10 +59,10 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
     }
 
     @Override
-    protected AccountClient.Submitted ask(RpcClient client, Terminal terminal) throws InterruptedException {
+    protected AccountClient.Submitted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         List<Operation> operations = operations(terminal);
         return signing.account(client, terminal)
-                .orElseThrow(() -> OperatorException.usage("give --key FILE: what is sent is signed here"))
+                .orElseThrow(() -> OperatorException.usage("--key FILE is required: the transaction is signed locally"))
                 .submit(operations.toArray(new Operation[0]));
     }
 
@@ -72,7 +71,7 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
             try {
                 return STRICT.readTree(terminal.read(file, MAX_BYTES));
             } catch (JsonProcessingException e) {
-                throw OperatorException.usage(file + " is not JSON: " + e.getOriginalMessage());
+                throw OperatorException.usage(file + " is not valid JSON: " + e.getOriginalMessage());
             }
         });
         List<Operation> operations = new ArrayList<>();
@@ -82,7 +81,7 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
             operations.add(OperationJson.read(json));
         }
         if (operations.isEmpty()) {
-            throw OperatorException.usage(file + " holds no operation");
+            throw OperatorException.usage(file + " contains no operations");
         }
         return operations;
     }

@@ -23,20 +23,19 @@ public final class SigningOptions {
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Sign here with this key file (of quorate key generate); the node never sees the key.")
+            description = "Sign locally with this key file (from quorate key generate); the node never sees the key.")
     private Optional<Path> file = Optional.empty();
 
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "Its first line is the passphrase of --key. Else QUORATE_PASSPHRASE, else you are asked.")
+            description = "File with the passphrase of --key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "With --key: sign for this chain, and verify the receipt of what was signed. Else the node's"
-                    + " word is taken for both.")
+            description = "With --key: sign for this chain, and verify the transaction's receipt. Otherwise the node" + " is trusted for both.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
@@ -46,7 +45,7 @@ public final class SigningOptions {
     public Optional<AccountClient> account(RpcClient client, Terminal terminal) throws InterruptedException {
         if (file.isEmpty()) {
             if (chain.isPresent() || passphraseFile.isPresent() || trusted.pin().isPresent()) {
-                throw OperatorException.usage("--trusted, --chain and --passphrase-file go with --key FILE");
+                throw OperatorException.usage("--trusted, --chain and --passphrase-file require --key FILE");
             }
             return Optional.empty();
         }
@@ -61,7 +60,7 @@ public final class SigningOptions {
         Path directory = Optional.ofNullable(path.getParent()).orElse(Path.of("."));
         if (!name.endsWith(EXTENSION) || !Files.isRegularFile(path)) {
             throw OperatorException.usage(
-                    "--key " + path + ": there is no such key file (they end in " + EXTENSION + ")");
+                    "--key " + path + ": no such key file (the name must end in " + EXTENSION + ")");
         }
         String key = name.substring(0, name.length() - EXTENSION.length());
         Keystore keystore = Keystore.open(directory);
@@ -71,7 +70,7 @@ public final class SigningOptions {
                 KeystorePassphrase.obtain(withoutPassphrase, passphraseFile, terminal, false)) {
             return keystore.load(key, keystorePassphrase.passphrase())
                     .map(KeyEntry::signer)
-                    .orElseThrow(() -> OperatorException.usage("--key " + path + ": there is no such key file"));
+                    .orElseThrow(() -> OperatorException.usage("--key " + path + ": no such key file"));
         }
     }
 }

@@ -24,10 +24,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate tx}: the status of a transaction (consistency.md, Transactions). */
 @Command(
         name = "tx",
-        header = "Tell whether a transaction is executed, pending, expired or unknown.",
+        header = "Show whether a transaction is executed, pending, expired or unknown.",
         description =
-                "%nExit status 0: executed, successfully or not. 3: pending. 4: expired; only then is it safe to repeat the"
-                        + " command that made it. 5: unknown.%n",
+                "%nExit status 0: executed, successfully or not. 3: pending. 4: expired; only then is it" + " safe to retry the command that sent it. 5: unknown.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate tx ID --expiry 2026-11-30T21:00:00Z --wait 30s"})
 public final class TxCommand implements Callable<Integer> {
@@ -90,13 +89,13 @@ public final class TxCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!id.matches("[0-9a-fA-F]{64}")) {
-            throw OperatorException.usage("tx " + id + ": an id has 64 hexadecimal digits");
+            throw OperatorException.usage("tx " + id + ": expected 64 hexadecimal digits");
         }
         TransactionId transaction = new TransactionId(Hash.fromHex(id));
         Optional<BlockTime> time = expiry.map(ReceiptCommand.Subject::time);
         Duration limit = OperatorException.check("--wait: \"" + wait + "\" ", () -> Durations.parse(wait));
         if (limit.compareTo(MAX_WAIT) > 0) {
-            throw OperatorException.usage("--wait " + wait + ": it is at most 1m");
+            throw OperatorException.usage("--wait " + wait + ": must be at most 1m");
         }
         Submission found = consistency
                 .forRead(node.client())

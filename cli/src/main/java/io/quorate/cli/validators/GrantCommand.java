@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "grant",
-        header = "Give an account the stake with which it may join, once a quorum of the validators has signed.",
+        header = "Grant an account stake to join with. Requires signatures from a quorum of validators.",
         sortOptions = false,
         description = {
             "%nThe first validator that runs this command proposes the grant. The operators of the others run the same"
@@ -56,21 +56,21 @@ public final class GrantCommand implements Callable<Integer> {
             names = "--account",
             required = true,
             paramLabel = "KEY",
-            description = "Who gets the stake: the accountPublicKey of quorate key inspect.")
+            description = "The recipient: the accountPublicKey of quorate key inspect.")
     private String account = "";
 
     @Option(
             names = "--stake",
             required = true,
             paramLabel = "N",
-            description = "How much, in addition to what the account has.")
+            description = "Amount to add to the account's stake.")
     private long stake;
 
     @Option(
             names = "--reference",
             defaultValue = "",
             paramLabel = "TEXT",
-            description = "Tells a second grant of the same stake to the same account from the first.")
+            description = "Distinguishes repeated grants of the same amount to the same account.")
     private String reference = "";
 
     @Mixin
@@ -114,7 +114,7 @@ public final class GrantCommand implements Callable<Integer> {
                 "validator grant: ", () -> new GrantStake(id(key, stake, reference), key, new VotingPower(stake)));
     }
 
-    /** The same for all who give the same command, so that no id has to be sent between them. */
+    /** Derived from the arguments, so that operators do not have to exchange an id. */
     private static Bytes id(PublicKey account, long stake, String reference) {
         String text = "grant " + account.toHex() + " " + stake + " " + reference;
         byte[] hash = Sha256.hash(text.getBytes(StandardCharsets.UTF_8)).toBytes();
@@ -147,11 +147,10 @@ public final class GrantCommand implements Callable<Integer> {
                     + " quorate validator join --name NAME --base-path DIR --passphrase-file FILE");
             return;
         }
-        terminal.show("a grant of " + stake + " to account " + account + " waits: power " + state.power()
-                + " has signed, and a quorum is " + state.quorumPower());
+        terminal.show("a grant of " + stake + " to account " + account + " is pending: signed by voting power " + state.power() + ", quorum " + state.quorumPower());
         terminal.show("signed:   " + names(state.signed()));
         terminal.show("missing:  " + names(state.missing()));
-        terminal.show("The operators of the missing ones sign with the same command, until a quorum has:");
+        terminal.show("The remaining operators must run the same command until a quorum has signed:");
         terminal.show("  quorate validator grant --account " + account + " --stake " + stake
                 + (reference.isEmpty() ? "" : " --reference '" + reference + "'")
                 + " --base-path DIR --passphrase-file FILE");

@@ -33,9 +33,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate validator}: shows the validators, and submits an operator's requests to join, leave or unjail. */
 @Command(
         name = "validator",
-        header = "Admit validators, join or leave them, come back from jail, and see who is there.",
+        header = "Manage the validator set: status, grant, join, leave and unjail.",
         synopsisSubcommandLabel = "COMMAND",
-        description = "%nWhat is asked for takes effect when the epoch ends. The account of the node signs.%n",
+        description = "%nChanges take effect at the end of an epoch. Requests are signed by the node's account.%n",
         footer = {
             "",
             "Examples:",
@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
             "  quorate validator unjail --base-path /var/lib/quorate"
         })
 public final class ValidatorCommand {
-    private static final Duration SHORT = Duration.ofMinutes(2);
+    private static final Duration SHOW_SECONDS_BELOW = Duration.ofMinutes(2);
 
     private final Terminal terminal;
 
@@ -65,10 +65,10 @@ public final class ValidatorCommand {
         }
         Health health = client.call("consensus.health", Health.class);
         if (!health.finalizing()) {
-            terminal.show("as of block " + health.finalizedHeight() + ", which may be old: see quorate diagnose");
+            terminal.show("as of block " + health.finalizedHeight() + ", which may be stale: see quorate diagnose");
         }
         terminal.show(
-                "epoch " + result.epoch() + ", power " + result.totalPower() + ", a quorum is " + result.quorumPower());
+                "epoch " + result.epoch() + ", power " + result.totalPower() + ", quorum " + result.quorumPower());
         terminal.show(line("name", "status", "power", "weight", "stake", "reputation", "age", "status changes in"));
         result.validators().forEach(each -> show(each.stake(), each.power().toString(), Long.toString(each.weight())));
         result.others().forEach(each -> show(each.stake(), "-", "-"));
@@ -101,7 +101,7 @@ public final class ValidatorCommand {
 
     @Command(
             name = "join",
-            header = "Ask for a place among the validators, with the stake of the account.",
+            header = "Request to join the validator set with the account's stake.",
             footer = {"", "Example:", "  quorate validator join --name frankfurt-1 --base-path /var/lib/quorate"})
     int join(
             @Mixin ClientOptions node,
@@ -111,7 +111,7 @@ public final class ValidatorCommand {
                             names = "--name",
                             required = true,
                             paramLabel = "NAME",
-                            description = "What people call it: 1 to 64 of A-Z a-z 0-9 . _ -")
+                            description = "The validator's name: 1 to 64 of A-Z a-z 0-9 . _ -")
                     String name)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
@@ -120,27 +120,27 @@ public final class ValidatorCommand {
         byte[] statement = KeyProofs.join(account.chain(), account.account().publicKey(), key);
         Operation join = OperatorException.check(
                 "--name " + name + ": ", () -> new StakingOperation.Join(name, key, votes.sign(statement)));
-        return printPending(node, account, join, name + " votes");
+        return printPending(node, account, join, name + " is active");
     }
 
     @Command(
             name = "leave",
-            header = "Ask to leave the validators. Keep the node running until the next epoch goes on.",
+            header = "Request to leave the validator set. Keep the node running until the next epoch is" + " finalizing blocks.",
             footer = {"", "Example:", "  quorate validator leave --base-path /var/lib/quorate"})
     int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new StakingOperation.Leave(), "it votes no more");
+        return printPending(node, account, new StakingOperation.Leave(), "the validator is out of the set");
     }
 
     @Command(
             name = "unjail",
-            header = "Ask, once jailed for an invalid proposal, to be let in again.",
+            header = "Request to rejoin after being jailed for an invalid proposal.",
             footer = {"", "Example:", "  quorate validator unjail --base-path /var/lib/quorate"})
     int unjail(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
         AccountClient account = new AccountClient(node.client(), keys.account(terminal, scheme.scheme()));
-        return printPending(node, account, new StakingOperation.Unjail(), "it votes again");
+        return printPending(node, account, new StakingOperation.Unjail(), "the validator is active again");
     }
 
     /** Submits a request that takes effect at the end of an epoch, and says which. */
@@ -156,18 +156,18 @@ public final class ValidatorCommand {
                         set.others().stream().map(OtherAccount::stake))
                 .filter(line -> line.account().equals(key))
                 .findFirst()
-                .flatMap(line -> begins(line, set.epoch()));
+                .flatMap(line -> effectiveEpoch(line, set.epoch()));
         epoch.ifPresent(number -> answer.put("epoch", number.number()));
         if (!node.printed(answer, terminal)) {
             terminal.show("final in block " + done.height() + ": " + what + " from "
-                    + epoch.map(number -> "epoch " + number + " on").orElse("a later epoch on, in its turn")
+                    + epoch.map(number -> "epoch " + number).orElse("a later epoch (queued)")
                     + "; epoch " + set.epoch() + " "
-                    + ends(Instant.ofEpochMilli(set.endMillis().millis())));
+                    + describeEnd(Instant.ofEpochMilli(set.endMillis().millis())));
         }
         return 0;
     }
 
-    private static Optional<Epoch> begins(Stake account, Epoch current) {
+    private static Optional<Epoch> effectiveEpoch(Stake account, Epoch current) {
         if (account.changesIn().isPresent()) {
             return account.changesIn();
         }
@@ -177,12 +177,12 @@ public final class ValidatorCommand {
         return waits ? Optional.empty() : Optional.of(current);
     }
 
-    private static String ends(Instant end) {
+    private static String describeEnd(Instant end) {
         Duration left = Duration.between(Instant.now(), end);
         if (left.isNegative()) {
             return "is ending";
         }
         return "ends in about "
-                + (left.compareTo(SHORT) < 0 ? left.toSeconds() + " s" : (left.toSeconds() + 30) / 60 + " min");
+                + (left.compareTo(SHOW_SECONDS_BELOW) < 0 ? left.toSeconds() + " s" : (left.toSeconds() + 30) / 60 + " min");
     }
 }

@@ -158,13 +158,13 @@ class ForensicsCommandTest {
                 node("charlie", 2, certificate(Subject.nullify(ROUND), DevelopmentKeys.BOB, DevelopmentKeys.CHARLIE));
         CommandResult commandResult = CommandResult.of("forensics", "--chain", "local", alice, charlie);
         assertThat(commandResult.out())
-                .contains("The chains part at height 1: " + alice + " holds ")
-                .contains("Guilty: bob (key ")
+                .contains("Fork at height 1: " + alice + " has ")
+                .contains("Misbehaviour: bob (key ")
                 .contains("power 100 of 300")
                 .contains("nullify")
                 .contains("finalize")
-                .contains("a third of the power or more")
-                .doesNotContain("Guilty: alice", "Guilty: charlie");
+                .contains("at least a third of the voting power")
+                .doesNotContain("Misbehaviour: alice", "Misbehaviour: charlie");
         assertThat(commandResult.status()).isEqualTo(1);
         assertThat(CommandResult.of("forensics", "--chain", "local", "--json", alice, charlie)
                         .out())
@@ -210,7 +210,7 @@ class ForensicsCommandTest {
                 new StateChanges(state.changes())));
 
         CommandResult ofDisk = CommandResult.of("forensics", "--chain", "local", path.toString());
-        assertThat(ofDisk.out()).contains("Guilty: bob (key ").doesNotContain("Nobody signed");
+        assertThat(ofDisk.out()).contains("Misbehaviour: bob (key ").doesNotContain("No conflicting votes");
         assertThat(ofDisk.status()).isEqualTo(1);
         try (BasePath base = BasePath.open(path);
                 StoreServer server = serve(path, base)) {
@@ -231,7 +231,7 @@ class ForensicsCommandTest {
         Certificate final1 = certificate(finalize(1), DevelopmentKeys.ALICE, DevelopmentKeys.BOB);
         CommandResult commandResult =
                 CommandResult.of("forensics", "--chain", "local", node("alice", 1, final1), node("bob", 1, final1));
-        assertThat(commandResult.out()).contains("The chains agree.", "Nobody signed contradicting votes");
+        assertThat(commandResult.out()).contains("The chains agree.", "No conflicting votes");
         assertThat(commandResult.status()).isZero();
     }
 
@@ -283,17 +283,17 @@ class ForensicsCommandTest {
             CommandResult commandResult =
                     CommandResult.of("forensics", "--chain", "local", "--rpc", one.url(), "--rpc", other.url());
             assertThat(commandResult.out())
-                    .contains("The chains part at height 1: " + one.url() + " holds ", ", " + other.url() + " holds ")
-                    .contains("Guilty: bob (key ", "power 100 of 300", "a third of the power or more")
-                    .doesNotContain("Guilty: alice", "Guilty: charlie");
+                    .contains("Fork at height 1: " + one.url() + " has ", ", " + other.url() + " has ")
+                    .contains("Misbehaviour: bob (key ", "power 100 of 300", "at least a third of the voting power")
+                    .doesNotContain("Misbehaviour: alice", "Misbehaviour: charlie");
             assertThat(commandResult.status()).isEqualTo(1);
             CommandResult mixed =
                     CommandResult.of("forensics", "--chain", "local", bob.toString(), "--rpc", other.url());
             assertThat(mixed.out())
-                    .contains("The chains part at height 1: " + bob + " holds ", other.url() + " holds ")
-                    .contains("Guilty: bob (key ");
+                    .contains("Fork at height 1: " + bob + " has ", other.url() + " has ")
+                    .contains("Misbehaviour: bob (key ");
             CommandResult equal = CommandResult.of("forensics", "--chain", "local", bob.toString(), "--rpc", one.url());
-            assertThat(equal.out()).contains("The chains agree.", "Nobody signed contradicting votes");
+            assertThat(equal.out()).contains("The chains agree.", "No conflicting votes");
             assertThat(equal.status()).isZero();
         }
     }
@@ -306,17 +306,17 @@ class ForensicsCommandTest {
             CommandResult commandResult = CommandResult.of("forensics", "--chain", "dev", "--rpc", server.url());
             assertThat(commandResult.status()).isEqualTo(1);
             assertThat(commandResult.err())
-                    .contains(server.url() + " is of another chain")
+                    .contains(server.url() + " is on a different chain")
                     .hasLineCount(1);
         }
         CommandResult nobody = CommandResult.of("forensics", "--chain", "local", "--rpc", "http://127.0.0.1:1");
         assertThat(nobody.status()).isEqualTo(1);
         assertThat(nobody.err())
-                .contains("no node answers at http://127.0.0.1:1")
+                .contains("cannot connect to http://127.0.0.1:1")
                 .hasLineCount(1);
         CommandResult none = CommandResult.of("forensics", "--chain", "local");
         assertThat(none.status()).isEqualTo(2);
-        assertThat(none.err()).contains("base paths of stopped ones, or --rpc URL of running ones");
+        assertThat(none.err()).contains("base paths of stopped nodes, or --rpc URL for running ones");
     }
 
     private static String certificatesJson(Certificate... certificates) {
@@ -389,7 +389,7 @@ class ForensicsCommandTest {
 
         assertThat(commandResult.status()).as(commandResult.toString()).isEqualTo(1);
         assertThat(commandResult.err())
-                .contains("answers what no honest node would")
+                .contains("omit this node")
                 .hasLineCount(1);
     }
 
@@ -437,8 +437,8 @@ class ForensicsCommandTest {
                 () -> certificatesJson(contradicting.get(0), contradicting.get(1))));
 
         assertThat(commandResult.out())
-                .contains("Nobody signed contradicting votes")
-                .doesNotContain("Guilty");
+                .contains("No conflicting votes")
+                .doesNotContain("Misbehaviour");
         assertThat(commandResult.status()).isZero();
     }
 
@@ -455,6 +455,6 @@ class ForensicsCommandTest {
                 "--rpc-token-file",
                 "token");
         assertThat(commandResult.status()).isEqualTo(2);
-        assertThat(commandResult.err()).contains("give one for each --rpc, in their order");
+        assertThat(commandResult.err()).contains("pass one per --rpc, in the same order");
     }
 }

@@ -111,7 +111,7 @@ class BenchCommandTest {
         try (FakeRpcServer node = new FakeRpcServer()) {
             node.answer(new Answering.Refusing("MEMPOOL_FULL"));
             assertFails(1, "--rpc", node.url(), "--json")
-                    .contains("no transaction became final")
+                    .contains("no transaction was finalized")
                     .contains("MEMPOOL_FULL");
 
             assertThat(json().path("errors").path("MEMPOOL_FULL").asInt()).isPositive();
@@ -138,7 +138,7 @@ class BenchCommandTest {
             free = socket.getLocalPort();
         }
         assertFails(1, "--rpc", "http://127.0.0.1:" + free)
-                .contains("no node answers at http://127.0.0.1:" + free + " (CONNECTION_REFUSED)")
+                .contains("cannot connect to http://127.0.0.1:" + free + " (CONNECTION_REFUSED)")
                 .contains("--rpc");
     }
 
@@ -149,7 +149,7 @@ class BenchCommandTest {
             down.close();
             assertThat(run("--rpc", down.url(), "--rpc", node.url())).isZero();
 
-            assertThat(err.toString(StandardCharsets.UTF_8)).contains("goes on without " + down.url());
+            assertThat(err.toString(StandardCharsets.UTF_8)).contains("continuing without " + down.url());
         }
     }
 

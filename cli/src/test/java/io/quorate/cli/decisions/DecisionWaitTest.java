@@ -123,9 +123,9 @@ class DecisionWaitTest {
         assertThat(outcome.decided("approve")).isTrue();
         assertThat(outcome.decided("reject")).isFalse();
         assertThat(progress).hasSize(5);
-        assertThat(progress.get(0)).isEqualTo("waiting: nobody has opened \"release\" yet");
+        assertThat(progress.get(0)).isEqualTo("waiting: \"release\" has not been opened yet");
         assertThat(progress.get(1)).isEqualTo("waiting: \"release\" is OPEN, votes: 1");
-        assertThat(progress.get(2)).startsWith("waiting: no node answers at ");
+        assertThat(progress.get(2)).startsWith("waiting: cannot connect to ");
         assertThat(progress.get(3)).contains("HTTP status 503: starting");
         assertThat(progress.get(4)).isEqualTo("waiting: too many calls");
     }
@@ -166,7 +166,7 @@ class DecisionWaitTest {
     void anEndlessListOfVotesDoesNotKeepTheGate() throws Exception {
         answer = "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"votes\":[],\"nextOffset\":1}}}";
 
-        assertThat(await(Duration.ZERO).reason()).contains("has no end");
+        assertThat(await(Duration.ZERO).reason()).contains("exceeds the pagination limit");
     }
 
     @Test

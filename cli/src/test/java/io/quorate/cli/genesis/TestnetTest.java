@@ -121,14 +121,14 @@ class TestnetTest {
 
     @Test
     void wrongOptionsAreReportedInOneLine() throws IOException {
-        assertThat(run("--validators", "0").err()).isEqualTo("quorate: --validators: give 1 to 100\n");
+        assertThat(run("--validators", "0").err()).isEqualTo("quorate: --validators: must be between 1 and 100\n");
         assertThat(run("--validators", "2", "--hosts", "a").err())
-                .isEqualTo("quorate: --hosts names 1 hosts for 2 validators: give one for each\n");
-        assertThat(run("--validators", "1", "--hosts", "a/b").err()).startsWith("quorate: --hosts: a/b is no host");
+                .isEqualTo("quorate: --hosts lists 1 hosts for 2 validators: specify one per validator\n");
+        assertThat(run("--validators", "1", "--hosts", "a/b").err()).startsWith("quorate: --hosts: a/b is not a valid host");
         Files.createDirectory(net());
         CommandResult commandResult = run("--validators", "1");
         assertThat(commandResult.status()).isEqualTo(2);
-        assertThat(commandResult.err()).contains("exists: choose a directory that does not");
+        assertThat(commandResult.err()).contains("exists: choose a new directory");
     }
 
     @Test

@@ -105,7 +105,7 @@ class ProtectionTest {
         assertThat(run("export", from, "local", "--out").status()).isZero();
         CommandResult imported = run("import", to, "local", "--in");
 
-        assertThat(imported.out()).contains("signs nothing at or below round 1/4, and took over 2 votes above it");
+        assertThat(imported.out()).contains("will not sign at or below round 1/4; imported 2 later votes");
         assertThat(journal(to)).containsExactly(floor(1, 4), notarize, nullify);
     }
 
@@ -145,7 +145,7 @@ class ProtectionTest {
         CommandResult commandResult =
                 CommandResult.of("key", "protection", "resume", "--base-path", from.toString(), "--chain", "local");
 
-        assertThat(commandResult.out()).contains("signs again once it is started");
+        assertThat(commandResult.out()).contains("will resume signing when it is started");
         assertThat(journal(from)).containsExactly(floor(1, 4), vote);
     }
 
@@ -162,7 +162,7 @@ class ProtectionTest {
         CommandResult mistyped = CommandResult.of(
                 "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "5");
         assertThat(mistyped.status()).isEqualTo(2);
-        assertThat(mistyped.err()).contains("give epoch and view");
+        assertThat(mistyped.err()).contains("expected EPOCH/VIEW");
     }
 
     @Test
@@ -173,7 +173,7 @@ class ProtectionTest {
                 "key", "protection", "resume", "--base-path", from.toString(), "--chain", "local", "--round", "1/4");
 
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.err()).contains("signs nothing up to round 1/4");
+        assertThat(refused.err()).contains("cannot sign at or below round 1/4");
         assertThat(journal(from)).containsExactly(floor(1, 4));
     }
 
@@ -194,7 +194,7 @@ class ProtectionTest {
         assertThat(otherChain.err()).contains("history.json is of chain " + CHAIN + ", not ");
         CommandResult otherKey = run("import", to, "local", "--in");
         assertThat(otherKey.status()).isEqualTo(1);
-        assertThat(otherKey.err()).contains("history.json is of validator key ");
+        assertThat(otherKey.err()).contains("history.json belongs to validator key ");
         assertThat(FileSigningJournal.isIn(to)).isFalse();
     }
 
@@ -206,7 +206,7 @@ class ProtectionTest {
         CommandResult commandResult = run("import", directory.resolve("tto"), "local", "--in");
 
         assertThat(commandResult.status()).isEqualTo(1);
-        assertThat(commandResult.err()).contains("there is no base path").contains("tto");
+        assertThat(commandResult.err()).contains("does not exist: check --base-path").contains("tto");
         assertThat(directory.resolve("tto")).doesNotExist();
     }
 
@@ -215,7 +215,7 @@ class ProtectionTest {
         CommandResult commandResult = run("export", from, "local", "--out");
 
         assertThat(commandResult.status()).isEqualTo(1);
-        assertThat(commandResult.err()).startsWith("quorate: there is no signing journal in ");
+        assertThat(commandResult.err()).startsWith("quorate: no signing journal in ");
         assertThat(Files.exists(from)).isFalse();
     }
 

@@ -187,7 +187,7 @@ class SimulateCommandTest {
                 trace.toString());
         CommandResult same = run("replay", trace.toString());
         assertThat(same.err()).isEmpty();
-        assertThat(same.out()).startsWith("The same run: ");
+        assertThat(same.out()).startsWith("The run matches the trace: ");
     }
 
     @Test
@@ -331,7 +331,7 @@ class SimulateCommandTest {
         Path trace = directory.resolve("run.trace");
         run("simulate", "--nodes", "4", "--faulty", "1", "--rounds", "2", "--trace", trace.toString());
         CommandResult same = run("replay", trace.toString());
-        assertThat(same.out()).startsWith("The same run: ");
+        assertThat(same.out()).startsWith("The run matches the trace: ");
         assertThat(same.status()).isZero();
 
         CommandResult stopped = run("replay", trace.toString(), "--stop-at", "12");
@@ -394,21 +394,21 @@ class SimulateCommandTest {
                     --nodes 2 --powers 0,1           | simulate: --powers: each is from 1 to 2^40
                     --delay soon                     | simulate: --delay soon: give lan, wan, a time such as 5ms, or a range such as 5..40ms
                     --partition soon                 | simulate: --partition soon: give FROM..UNTIL, such as 500ms..5s, and perhaps the sides: 500ms..5s:0,1/2,3
-                    --mix --minutes 0                | simulate: --minutes is from 1 to 10000, --jobs from 1 to 256
-                    --mix --minutes 1 --jobs 0       | simulate: --minutes is from 1 to 10000, --jobs from 1 to 256
+                    --mix --minutes 0                | simulate: --minutes must be between 1 and 10000, and --jobs between 1 and 256
+                    --mix --minutes 1 --jobs 0       | simulate: --minutes must be between 1 and 10000, and --jobs between 1 and 256
                     --loss -1                        | simulate: --loss -1.0: give a share from 0 to 1, such as 0.05
                     --byzantine silent               | simulate: --byzantine needs --faulty N: how many nodes are to do it
-                    --minutes 5                      | simulate: --minutes needs --mix
-                    --without 1                      | simulate: --without needs --mix
+                    --minutes 5                      | simulate: --minutes requires --mix
+                    --without 1                      | simulate: --without requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins
-                    --mix --nodes 5                  | simulate: --nodes contradicts --mix, which draws that from the seed: leave one of them out
-                    --mix --crashes 0                | simulate: --crashes contradicts --mix, which draws that from the seed: leave one of them out
-                    --mix --minutes 1 --live         | simulate: --live contradicts --minutes, which runs many seeds, and that is for one: leave one of them out
-                    --mix --minutes 1 --without 1    | simulate: --without contradicts --minutes, which runs many seeds, and that is for one: leave one of them out
-                    --mix --jobs 2                   | simulate: --jobs needs --minutes
-                    --mix --live                     | simulate: --live contradicts --mix, which tells no rounds: leave one of them out
-                    --live --json                    | simulate: --live contradicts --json, which tells nothing before the end: leave one of them out
-                    --mix --rounds 9 --stop-after 10 | simulate: --stop-after 10: give a number from 1 to --rounds, 9
+                    --mix --nodes 5                  | simulate: --nodes cannot be combined with --mix, which derives it from the seed
+                    --mix --crashes 0                | simulate: --crashes cannot be combined with --mix, which derives it from the seed
+                    --mix --minutes 1 --live         | simulate: --live cannot be combined with --minutes, which runs many seeds
+                    --mix --minutes 1 --without 1    | simulate: --without cannot be combined with --minutes, which runs many seeds
+                    --mix --jobs 2                   | simulate: --jobs requires --minutes
+                    --mix --live                     | simulate: --live cannot be combined with --mix, which does not print rounds
+                    --live --json                    | simulate: --live cannot be combined with --json, which prints only at the end
+                    --mix --rounds 9 --stop-after 10 | simulate: --stop-after 10: must be between 1 and --rounds (9)
                     --faulty 1 --byzantine silent,half | simulate: --byzantine names 2 kinds for --faulty 1: give more nodes, or join kinds with +
                     --nodes 3 --partition 1s..5s:0,1/1,2 | simulate: --partition 1s..5s:0,1/1,2: it names node 1 twice; give it one side
                     --nodes 3 --partition 1s..5s:0/2 | simulate: --partition 1s..5s:0/2: it leaves out node 1; give it a side
@@ -432,7 +432,7 @@ class SimulateCommandTest {
     void aReplayCannotStopBeforeItsFirstStep() {
         CommandResult commandResult = run("replay", "some.trace", "--stop-at", "0");
         assertThat(commandResult.err())
-                .isEqualTo("quorate: replay: --stop-at 0: give a number from 1 on" + System.lineSeparator());
+                .isEqualTo("quorate: replay: --stop-at 0: must be at least 1" + System.lineSeparator());
         assertThat(commandResult.status()).isEqualTo(2);
     }
 

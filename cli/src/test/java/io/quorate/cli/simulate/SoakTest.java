@@ -69,7 +69,7 @@ class SoakTest {
                                 outcome(good, scenario, scenario.faults().contains(culprit))))
                 .isEqualTo(1);
 
-        Scenario again = parsed(line("smaller: quorate simulate ").substring("smaller: quorate simulate ".length()));
+        Scenario again = parsed(line("minimized: quorate simulate ").substring("minimized: quorate simulate ".length()));
         assertThat(again.faults())
                 .containsExactly(RandomMix.of(seed, VIEWS).faults().get(0));
         assertThat(again.views()).isEqualTo(1);

@@ -45,10 +45,10 @@ class DiagnosisTest {
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
                 .containsExactly(
-                        "Blocks become final: the newest is 812, 0 s old.",
-                        "power       300 of 300 is connected, a quorum is 200",
-                        "inactive    #2 led too few of its blocks in an epoch, and leads less now (reputation 96%)",
-                        "to do       nothing");
+                        "Finalizing blocks: the latest is 812, 0 s old.",
+                        "power       300 of 300 connected, quorum 200",
+                        "inactive    #2 missed too many proposals in an epoch, and is now elected leader less often (reputation 96%)",
+                        "action      nothing");
     }
 
     @Test
@@ -62,8 +62,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().isHealthy()).isFalse();
         assertThat(diagnosis().lines())
-                .startsWith("Blocks become final: the newest is 812, 0 s old.")
-                .endsWith("disk        damaged", "to do       replace it");
+                .startsWith("Finalizing blocks: the latest is 812, 0 s old.")
+                .endsWith("disk        damaged", "action      replace it");
     }
 
     @Test
@@ -74,9 +74,9 @@ class DiagnosisTest {
 
         assertThat(diagnosis().lines())
                 .containsExactly(
-                        "This node waits for its disk, so it does not see whether blocks become final.",
+                        "This node's disk has stalled, so the state of the chain is unknown.",
                         "disk        stalled",
-                        "to do       check the disk");
+                        "action      check the disk");
     }
 
     @Test
@@ -90,7 +90,7 @@ class DiagnosisTest {
 
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
-                .contains("flooding    bob sends 22500 signatures a second, far more than the chain needs");
+                .contains("flooding    bob sends 22500 signatures per second, far more than the chain needs");
         assertThat(diagnosis().advice())
                 .contains(
                         "operator of bob", "or forwards a flood", "only if it is faulty", "quorate peers ban 12D3bob");
@@ -103,8 +103,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().lines())
                 .containsExactly(
-                        "This node is stopped at height 812, and its data are only read.",
-                        "to do       ask a running node (--rpc) whether blocks become final");
+                        "This node is stopped at height 812, and its data is served read-only.",
+                        "action      run quorate diagnose against a running node (--rpc)");
     }
 
     @Test
@@ -118,7 +118,7 @@ class DiagnosisTest {
 
         health.put("finalizing", false).putArray("wrongKey").addObject().put("name", "bob");
         lose("charlie", 100);
-        assertThat(diagnosis().advice()).startsWith("no block becomes final here, so first start charlie,");
+        assertThat(diagnosis().advice()).startsWith("finality has stalled here, so first start charlie,");
     }
 
     @Test
@@ -127,8 +127,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines().get(0))
-                .isEqualTo("This validator does not vote: another node runs with its key.");
-        assertThat(diagnosis().advice()).contains("stop the wrong one", "quorate key protection resume");
+                .isEqualTo("This validator is not voting: another node is using its key.");
+        assertThat(diagnosis().advice()).contains("stop the duplicate", "quorate key protection resume");
     }
 
     @Test
@@ -145,7 +145,7 @@ class DiagnosisTest {
                 .noneMatch(line -> line.startsWith("missing"));
         assertThat(diagnosis().advice())
                 .isEqualTo(
-                        "read in this node's log why it has banned the node of bob (quorate peers ban 12D3bob --time 1s ends the ban)");
+                        "check this node's log for why it banned the node of bob (quorate peers ban 12D3bob --time 1s lifts the ban)");
     }
 
     @Test
@@ -154,17 +154,17 @@ class DiagnosisTest {
         health.putArray("wrongKey").addObject().put("name", "bob");
 
         assertThat(diagnosis().lines())
-                .contains("wrong key   bob runs, but not with the key that the chain names for it")
+                .contains("wrong key   bob is running with a key other than the one on chain")
                 .noneMatch(line -> line.startsWith("missing") || line.contains("start bob"));
     }
 
     @Test
     void aValidatorThatHasYetToSignIsNoFault() {
         health.put("healthy", false).put("finalizing", false);
-        assertThat(diagnosis().advice()).contains("has just started and does not sign yet");
+        assertThat(diagnosis().advice()).contains("just started and is not signing yet");
 
         health.put("signing", "LISTENING");
-        assertThat(diagnosis().advice()).startsWith("ask again in a minute");
+        assertThat(diagnosis().advice()).startsWith("retry in a minute");
     }
 
     @Test
@@ -173,8 +173,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().advice())
                 .isEqualTo(
-                        "start bob again, or mend the network, before one more fails; if a node runs, ask it the same question (--rpc),"
-                                + " and give it --public-addr if it is behind a port mapping");
+                        "restart bob, or fix the network, before another validator fails; if a node is running, run quorate diagnose against it (--rpc),"
+                                + " and set its --public-addr if it is behind a port mapping");
     }
 
     @Test
@@ -189,12 +189,12 @@ class DiagnosisTest {
         assertThat(diagnosis().finalizes()).isFalse();
         assertThat(diagnosis().lines())
                 .startsWith(
-                        "No block becomes final on this node.",
-                        "because     no block became final for 42 s at height 812",
-                        "power       100 of 300 is connected, a quorum is 200",
+                        "Finality has stalled on this node.",
+                        "reason      no block became final for 42 s at height 812",
+                        "power       100 of 300 connected, quorum 200",
                         "missing     bob, charlie")
                 .endsWith(
-                        "to do       start bob, charlie, or mend the network between them and this node: 100 more power is"
+                        "action      start bob, charlie, or fix the network between them and this node: 100 more voting power is"
                                 + " needed for a quorum; if machines are lost, see docs/recovery.md");
     }
 
@@ -210,7 +210,7 @@ class DiagnosisTest {
     void withAConnectedQuorumTheAdviceIsToReadTheLogs() {
         health.put("healthy", false).put("finalizing", false);
 
-        assertThat(diagnosis().advice()).contains("read their logs");
+        assertThat(diagnosis().advice()).contains("check their logs");
     }
 
     @Test
@@ -218,7 +218,7 @@ class DiagnosisTest {
         health.put("finalizing", false).put("syncTarget", 900);
 
         assertThat(diagnosis().finalizes()).isFalse();
-        assertThat(diagnosis().lines().get(0)).startsWith("This node catches up: it is at height 812 of 900");
+        assertThat(diagnosis().lines().get(0)).startsWith("This node is catching up: it is at height 812 of 900");
         assertThat(diagnosis().advice()).startsWith("wait");
     }
 
@@ -231,9 +231,9 @@ class DiagnosisTest {
 
         assertThat(diagnosis().lines())
                 .containsExactly(
-                        "This node cannot catch up by blocks, so it does not see whether blocks become final.",
-                        "because     this node is left behind at height 0",
-                        "to do       start it with --sync snapshot");
+                        "This node cannot catch up by block sync, so the state of the chain is unknown.",
+                        "reason      this node is left behind at height 0",
+                        "action      start it with --sync snapshot");
     }
 
     /** All peers may have removed the blocks that a new node needs. */
@@ -241,22 +241,22 @@ class DiagnosisTest {
     void aNodeThatGetsNoBlocksIsNotToldToWaitForEver() {
         health.put("healthy", false).put("finalizing", false).put("syncTarget", 900);
 
-        assertThat(diagnosis().lines().get(0)).isEqualTo("No block becomes final.");
-        assertThat(diagnosis().advice()).contains("If that lasts").doesNotContain("move db");
+        assertThat(diagnosis().lines().get(0)).isEqualTo("Finality has stalled.");
+        assertThat(diagnosis().advice()).contains("If this persists").doesNotContain("move db");
     }
 
     @Test
     void aNodeThatHasJustStartedOrIsBehindBlamesNobodyAndKeepsItsBlocks() {
         health.put("healthy", false).put("finalizing", false).put("progress", "STARTING");
-        assertThat(diagnosis().lines().get(0)).contains("does not see yet");
-        assertThat(diagnosis().advice()).isEqualTo("ask again in some seconds");
+        assertThat(diagnosis().lines().get(0)).contains("waiting for the first finalized block");
+        assertThat(diagnosis().advice()).isEqualTo("retry in a few seconds");
 
         lose("bob", 100);
         health.put("syncTarget", 900);
-        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait for the node to catch up");
 
         health.put("progress", "BEHIND").remove("syncTarget");
-        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait: it is catching up");
+        assertThat(diagnosis().lines()).hasSize(2).last().asString().contains("wait for the node to catch up");
     }
 
     @Test
@@ -266,8 +266,8 @@ class DiagnosisTest {
 
         assertThat(diagnosis().finalizes()).isTrue();
         assertThat(diagnosis().lines())
-                .contains("silent      bob is connected, and has not voted for 812 s")
-                .endsWith("to do       ask bob the same question (--rpc), before one more fails");
+                .contains("silent      bob is connected, but has not voted for 812 s")
+                .endsWith("action      run quorate diagnose against bob (--rpc) before another validator fails");
     }
 
     @Test
@@ -276,14 +276,14 @@ class DiagnosisTest {
                 .add(Json.object().put("index", 1).put("name", "bob").put("aheadMillis", 5_012));
 
         assertThat(diagnosis().lines())
-                .contains("clock       that of bob is 5.0 s ahead of those of most validators")
-                .endsWith("to do       synchronise the clock of bob");
+                .contains("clock       bob is 5.0 s ahead of most validators")
+                .endsWith("action      synchronise the clock of bob");
 
         health.putArray("wrongClocks");
         health.put("clockAheadMillis", -3_000);
         assertThat(diagnosis().lines())
-                .contains("clock       this machine's is 3.0 s behind those of most validators")
-                .endsWith("to do       synchronise this machine's clock");
+                .contains("clock       this machine is 3.0 s behind most validators")
+                .endsWith("action      synchronise this machine's clock");
     }
 
     @Test
@@ -296,8 +296,8 @@ class DiagnosisTest {
         health.put("finalizedHeight", 814);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();
         assertThat(diagnosis().advice())
-                .contains("start what is down", "through others")
-                .doesNotContain("before one more fails");
+                .contains("start any that are down", "only indirectly")
+                .doesNotContain("before another validator fails");
 
         health.put("finalizedHeight", 812).put("finalizing", false);
         assertThat(diagnosis().isUnclearSince(first)).isFalse();

@@ -33,7 +33,7 @@ class StatusTextTest {
 
         state.remove("self");
         health.put("signing", "NO_VALIDATOR");
-        assertThat(lines().get(0)).isEqualTo("node        follows only at http://localhost:9944");
+        assertThat(lines().get(0)).isEqualTo("node        full node at http://localhost:9944");
     }
 
     @Test
@@ -49,13 +49,13 @@ class StatusTextTest {
 
         assertThat(lines())
                 .contains(
-                        "  alice      power 100    votes: notarize in view 21, 0 s ago",
-                        "  bob        power 100    nothing comes from a node with its key",
+                        "  alice      power 100    last vote: notarize in view 21, 0 s ago",
+                        "  bob        power 100    not connected",
                         "  charlie    power 100    connected, but has not voted for 812 s");
 
         health.putArray("wrongKey").add(member(1, "bob"));
         assertThat(lines())
-                .contains("  bob        power 100    runs, but not with the key that the chain names for it");
+                .contains("  bob        power 100    running with a key other than the one on chain");
     }
 
     @Test
@@ -69,7 +69,7 @@ class StatusTextTest {
                         .put("address", "10.0.0.2:30333")
                         .put("silentMillis", 14_200));
 
-        assertThat(lines()).endsWith("  bob        inbound  height 7        10.0.0.2:30333, last heard 14 s ago");
+        assertThat(lines()).endsWith("  bob        inbound  height 7        10.0.0.2:30333, last seen 14 s ago");
     }
 
     @Test
@@ -94,6 +94,6 @@ class StatusTextTest {
         health.put("progress", progress).putArray("notConnected").add(member(1, "bob"));
         validators.add(member(1, "bob"));
 
-        assertThat(String.join("\n", lines())).contains("cannot tell").doesNotContain("votes:", "nothing comes");
+        assertThat(String.join("\n", lines())).contains("status unknown").doesNotContain("votes:", "not connected");
     }
 }

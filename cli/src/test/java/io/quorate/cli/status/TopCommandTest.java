@@ -49,11 +49,11 @@ class TopCommandTest {
         assertThat(lines)
                 .containsExactly(
                         "alice at http://node",
-                        "height 30, 5.0 blocks/s, 4 transactions wait",
-                        "epoch 2, view 7, led by bob, waits for the proposal",
+                        "height 30, 5.0 blocks/s, 4 pending transactions",
+                        "epoch 2, view 7, leader bob, waiting for the proposal",
                         "",
-                        "validator          power heard in epoch connected    height  received      sent",
-                        "alice                  1      0.1 s ago itself           30",
+                        "validator          power      last vote connected    height  received      sent",
+                        "alice                  1      0.1 s ago self             30",
                         "bob                    1     45.0 s ago inbound           9     999 B    1.5 kB",
                         "charlie                1        not yet no                8       1 B       1 B",
                         "and 1 other peers: see quorate peers");

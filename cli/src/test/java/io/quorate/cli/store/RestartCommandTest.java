@@ -62,7 +62,7 @@ class RestartCommandTest {
             assertThat(succeed("restart plan --old-chain @old.json --in @" + snapshot + BOB + " --out @" + snapshot
                             + ".json"))
                     .containsPattern("new +bob")
-                    .containsPattern("left out +alice");
+                    .containsPattern("removed +alice");
         }
     }
 
@@ -90,7 +90,7 @@ class RestartCommandTest {
                     .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("chain"));
         }
         succeed("verify --base-path @new --chain @last.json");
-        assertThat(fail(apply)).contains("has blocks already");
+        assertThat(fail(apply)).contains("already contains blocks");
 
         String[] tables = directory.resolve("new/db").toFile().list();
         succeed("snapshot export --base-path @new --chain @last.json --out @second");
@@ -108,7 +108,7 @@ class RestartCommandTest {
         succeed(plan + validator(DevelopmentKeys.EVE) + BOB + " --out @other.json");
 
         assertThat(directory.resolve("one.json")).hasSameBinaryContentAs(directory.resolve("other.json"));
-        assertThat(fail(plan + ",nobody --out @none.json")).contains("no such validator");
+        assertThat(fail(plan + ",nobody --out @none.json")).contains("unknown or jailed validator");
     }
 
     @Test
@@ -150,7 +150,7 @@ class RestartCommandTest {
     @Test
     void aSnapshotOfAnotherChainIsRefused() {
         assertThat(fail("restart plan --old-chain dev --in @last --keep alice --out @none.json"))
-                .contains("is refused");
+                .contains("was rejected");
     }
 
     @Test

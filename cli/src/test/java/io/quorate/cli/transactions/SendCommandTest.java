@@ -22,30 +22,30 @@ class SendCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"operation":"registerInstance","instanceId":"a","colour":"red"}                | registerInstance has no "colour"
-            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","nonce":"0"} | castVote has no "nonce"
-            {"operation":"openDecision","decision":"d","commitDeadlineMillis":5}            | openDecision has no "commitDeadlineMillis"
-            {"operation":"registerInstance"}                                                | an operation lacks the text "instanceId"
-            {"instanceId":"a"}                                                              | an operation lacks the text "operation"
+            {"operation":"registerInstance","instanceId":"a","colour":"red"}                | registerInstance has no parameter "colour"
+            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","nonce":"0"} | castVote has no parameter "nonce"
+            {"operation":"openDecision","decision":"d","commitDeadlineMillis":5}            | openDecision has no parameter "commitDeadlineMillis"
+            {"operation":"registerInstance"}                                                | an operation is missing the string "instanceId"
+            {"instanceId":"a"}                                                              | an operation is missing the string "operation"
             {"operation":"openDecision","decision":"d","ballot":"secret"}                   | openDecision: "commitDeadlineMillis" is missing
-            [1]                                                                             | an operation lacks the text "operation"
-            "registerInstance"                                                              | an operation lacks the text "operation"
-            {"operation":"registerInstance","instanceId":7}                                 | an operation lacks the text "instanceId"
-            {"operation":"putValue","key":"k","value":"v","absent":"true"}                  | putValue: "absent" is true or false, not "true"
-            {"operation":"putValue","key":"k","value":"v","expected":null}                  | putValue: "expected" is a text, not null
-            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":"3"} | castVote: "totalInstances" is a whole number, not "3"
-            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":3.5} | castVote: "totalInstances" is a whole number, not 3.5
-            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":4294967299} | castVote: "totalInstances" is a whole number, not 4294967299
-            {"operation":"openDecision","decision":"d","instances":"a"}                     | openDecision: "instances" is a list, not "a"
-            {"operation":"openDecision","decision":"d","instances":["a",2]}                 | openDecision: "instances" is a list of texts, not 2
-            {"operation":"openDecision","decision":"d","quorum":"MAJORITY"}                 | openDecision: "quorum" can't be "MAJORITY"
-            {"operation":"commitBallot","instanceId":"a","decision":"d","commitment":"xy"}  | commitBallot: "commitment" is hexadecimal, not "xy"
-            {"operation":"fly"}                                                             | there is no operation "fly": it is one of registerInstance
-            {"operation":"registerInstance","instanceId":"a","instanceId":"b"}              | is not JSON: Duplicate field 'instanceId'
-            [{"operation":"pruneDecision","decision":"d","decision":"d"}]                   | is not JSON: Duplicate field 'decision'
-            {"operation":"leave"                                                            | is not JSON
-            {"operation":"pruneDecision","decision":"d"} {}                                 | is not JSON
-            []                                                                              | holds no operation
+            [1]                                                                             | an operation is missing the string "operation"
+            "registerInstance"                                                              | an operation is missing the string "operation"
+            {"operation":"registerInstance","instanceId":7}                                 | an operation is missing the string "instanceId"
+            {"operation":"putValue","key":"k","value":"v","absent":"true"}                  | putValue: "absent" must be true or false, not "true"
+            {"operation":"putValue","key":"k","value":"v","expected":null}                  | putValue: "expected" must be a string, not null
+            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":"3"} | castVote: "totalInstances" must be an integer, not "3"
+            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":3.5} | castVote: "totalInstances" must be an integer, not 3.5
+            {"operation":"castVote","instanceId":"a","decision":"d","value":"v","totalInstances":4294967299} | castVote: "totalInstances" must be an integer, not 4294967299
+            {"operation":"openDecision","decision":"d","instances":"a"}                     | openDecision: "instances" must be a list, not "a"
+            {"operation":"openDecision","decision":"d","instances":["a",2]}                 | openDecision: "instances" must be a list of strings, not 2
+            {"operation":"openDecision","decision":"d","quorum":"MAJORITY"}                 | openDecision: "quorum" cannot be "MAJORITY"
+            {"operation":"commitBallot","instanceId":"a","decision":"d","commitment":"xy"}  | commitBallot: "commitment" must be hexadecimal, not "xy"
+            {"operation":"fly"}                                                             | unknown operation "fly": expected one of registerInstance
+            {"operation":"registerInstance","instanceId":"a","instanceId":"b"}              | is not valid JSON: Duplicate field 'instanceId'
+            [{"operation":"pruneDecision","decision":"d","decision":"d"}]                   | is not valid JSON: Duplicate field 'decision'
+            {"operation":"leave"                                                            | is not valid JSON
+            {"operation":"pruneDecision","decision":"d"} {}                                 | is not valid JSON
+            []                                                                              | contains no operations
             """)
     void anInvalidOperationIsReportedInOneLine(String operations, String message) throws IOException {
         CommandResult commandResult = send(operations);

@@ -146,7 +146,8 @@ public final class Main {
         boolean named = !first.isEmpty() && !first.startsWith("-");
         Command command = named
                 ? Command.byId(first)
-                        .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; " + Nearest.hint(first, Command.ids()) + " See quorate --help"))
+                        .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; "
+                                + Nearest.hint(first, Command.ids()) + " See quorate --help"))
                 : Command.NODE;
         CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "");
         line.setParameterExceptionHandler((e, arguments) ->

@@ -24,17 +24,21 @@ final class UnexpectedFailure {
         if (cause instanceof OutOfMemoryError) {
             return Optional.of(
                     message.contains("native thread")
-                            ? "cannot create a thread: raise ulimit -u, TasksMax, or the container's" + " limits for processes and memory"
-                            : "Java is out of memory (" + message + "): increase the heap, for example with QUORATE_JAVA_OPTS=-Xmx2g");
+                            ? "cannot create a thread: raise ulimit -u, TasksMax, or the container's"
+                                    + " limits for processes and memory"
+                            : "Java is out of memory (" + message
+                                    + "): increase the heap, for example with QUORATE_JAVA_OPTS=-Xmx2g");
         }
         if (cause instanceof UnsatisfiedLinkError) {
-            return Optional.of("cannot load a native library (" + message + "): set a writable directory without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+            return Optional.of("cannot load a native library (" + message
+                    + "): set a writable directory without noexec in QUORATE_JAVA_OPTS=-Djava.io.tmpdir=DIR");
         }
         if (cause instanceof ExceptionInInitializerError) {
             return Optional.of("failed unexpectedly: " + Objects.requireNonNullElse(cause.getCause(), cause));
         }
         if (cause instanceof LinkageError) {
-            return Optional.of("a class is missing or incompatible (" + cause + "): reinstall Quorate, and use a full Java 17 runtime or newer");
+            return Optional.of("a class is missing or incompatible (" + cause
+                    + "): reinstall Quorate, and use a full Java 17 runtime or newer");
         }
         return Optional.empty();
     }

@@ -37,7 +37,8 @@ class DiskCommandsTest {
         assertThat(out("verify --chain dev --base-path DIR/old")).startsWith("valid: ");
         assertThat(out("snapshot list --base-path DIR/old")).startsWith("no snapshots yet");
         out("snapshot export --chain dev --base-path DIR/old --out DIR/file");
-        assertThat(out("snapshot verify --chain dev --in DIR/file")).startsWith("valid: the complete state of block 1 ");
+        assertThat(out("snapshot verify --chain dev --in DIR/file"))
+                .startsWith("valid: the complete state of block 1 ");
         out("snapshot import --chain dev --base-path DIR/new --in DIR/file");
 
         try (RandomAccessFile journal =

@@ -42,9 +42,13 @@ final class DiskCheck {
             DiskCheck check = new DiskCheck(terminal);
             StoreCheck.Report report = StoreCheck.run(store, chain, votes, trusted, check::show);
             FileSigningJournal.verify(base, genesis.chain());
-            terminal.print("valid: blocks " + report.from() + " to " + report.to() + " with " + report.transactions() + " transactions and " + report.certificates() + " certificates, and the state with " + report.entries() + " entries, verified " + TrustedOption.from(trusted));
+            terminal.print("valid: blocks " + report.from() + " to " + report.to() + " with " + report.transactions()
+                    + " transactions and " + report.certificates() + " certificates, and the state with "
+                    + report.entries() + " entries, verified " + TrustedOption.from(trusted));
             if (report.to().isAfter(report.proven())) {
-                terminal.print("note: the blocks above " + report.proven() + " have no finalization certificate here, which can happen after a crash: they and the" + " state are not proven final");
+                terminal.print("note: the blocks above " + report.proven()
+                        + " have no finalization certificate here, which can happen after a crash: they and the"
+                        + " state are not proven final");
             }
             TrustedOption.note(trusted, terminal);
             return true;

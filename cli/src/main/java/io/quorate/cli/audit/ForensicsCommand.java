@@ -52,7 +52,10 @@ import picocli.CommandLine.Parameters;
         header = "Find validators that signed conflicting votes by comparing several nodes.",
         description = {
             "",
-            "Compares the nodes' chains and their certificates from the last 24 hours of block time, and" + " reads the slashing evidence on chain. Each finding is proven by two of the validator's own" + " signatures, so a forged disk or a Byzantine node cannot frame anyone. Validator sets and" + " voting power are verified from --trusted, and from genesis before that block.",
+            "Compares the nodes' chains and their certificates from the last 24 hours of block time, and"
+                    + " reads the slashing evidence on chain. Each finding is proven by two of the validator's own"
+                    + " signatures, so a forged disk or a Byzantine node cannot frame anyone. Validator sets and"
+                    + " voting power are verified from --trusted, and from genesis before that block.",
             "",
             "Specify stopped nodes by base path and running nodes by RPC URL.",
             "",
@@ -88,8 +91,8 @@ public final class ForensicsCommand implements Callable<Integer> {
     @Option(
             names = "--rpc-token-file",
             paramLabel = "FILE",
-            description =
-                    "File with a node's bearer token on its first line. If used, pass one per --rpc, in" + " the same order; each token is sent only to its node.")
+            description = "File with a node's bearer token on its first line. If used, pass one per --rpc, in"
+                    + " the same order; each token is sent only to its node.")
     private List<Path> tokenFiles = List.of();
 
     @Option(
@@ -111,7 +114,8 @@ public final class ForensicsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (basePaths.isEmpty() && peers.isEmpty()) {
-            throw OperatorException.usage("no nodes specified: pass base paths of stopped nodes, or --rpc URL for running ones");
+            throw OperatorException.usage(
+                    "no nodes specified: pass base paths of stopped nodes, or --rpc URL for running ones");
         }
         if (!tokenFiles.isEmpty() && tokenFiles.size() != peers.size()) {
             throw OperatorException.usage("--rpc-token-file: pass one per --rpc, in the same order");
@@ -156,8 +160,8 @@ public final class ForensicsCommand implements Callable<Integer> {
                 text(report, genesis).forEach(terminal::print);
                 conflicting.forEach(name -> terminal.print(name + " has a different block at the trusted height."));
                 if (!report.findings().stream().allMatch(pinned)) {
-                    terminal.print(
-                            "note: voting power is verified from genesis only; pass --trusted HEIGHT:ID" + " with a block from before these votes");
+                    terminal.print("note: voting power is verified from genesis only; pass --trusted HEIGHT:ID"
+                            + " with a block from before these votes");
                 }
             }
             return report.forks().isEmpty() && report.findings().isEmpty() && conflicting.isEmpty() ? 0 : 1;
@@ -192,13 +196,16 @@ public final class ForensicsCommand implements Callable<Integer> {
     private List<String> text(Report report, Genesis genesis) {
         List<String> lines = new ArrayList<>();
         for (Fork fork : report.forks()) {
-            lines.add("Fork at height " + fork.height() + ": " + names.get(fork.first()) + " has " + shortId(fork.ofFirst()) + ", " + names.get(fork.second()) + " has " + shortId(fork.ofSecond()) + ".");
+            lines.add("Fork at height " + fork.height() + ": " + names.get(fork.first()) + " has "
+                    + shortId(fork.ofFirst()) + ", " + names.get(fork.second()) + " has " + shortId(fork.ofSecond())
+                    + ".");
         }
         if (report.forks().isEmpty()) {
             lines.add(names.size() == 1 ? "Only one node was examined." : "The chains agree.");
         }
         for (Finding finding : report.findings()) {
-            lines.add("Misbehaviour: " + name(finding.validator(), genesis) + ", power " + finding.power() + " of " + finding.total() + ": " + describe(finding.evidence()) + ".");
+            lines.add("Misbehaviour: " + name(finding.validator(), genesis) + ", power " + finding.power() + " of "
+                    + finding.total() + ": " + describe(finding.evidence()) + ".");
         }
         if (report.findings().isEmpty()) {
             lines.add(

@@ -74,7 +74,8 @@ final class PeerWitness implements Witness {
     PeerWitness(RpcClient client, ChainId chain, Duration timeout) {
         this.remaining = timeout;
         this.client = client.with(Consistency.STALE); // a forked chain has usually halted
-        Optional<ChainId> reported = callWithRetry("system.get_state", Json.object().put("limit", 0), State.class)
+        Optional<ChainId> reported = callWithRetry(
+                        "system.get_state", Json.object().put("limit", 0), State.class)
                 .flatMap(State::summary)
                 .map(Totals::chainId);
         if (!reported.equals(Optional.of(chain))) {
@@ -102,7 +103,10 @@ final class PeerWitness implements Witness {
 
     @Override
     public Optional<BlockHeader> header(Height height) {
-        return callWithRetry("chain.block", Json.object().put("height", height.number()).put("limit", 0), BlockPage.class)
+        return callWithRetry(
+                        "chain.block",
+                        Json.object().put("height", height.number()).put("limit", 0),
+                        BlockPage.class)
                 .map(block -> parse(
                         () -> BlockHeader.fromBytes(block.header().header().toBytes())));
     }
@@ -131,8 +135,8 @@ final class PeerWitness implements Witness {
                 .put("epoch", from.epoch().number())
                 .put("view", from.view().number())
                 .put("limit", Math.min(limit, CERTIFICATES_PER_PAGE));
-        Certificates answer =
-                callWithRetry("consensus.certificates", wanted, Certificates.class).orElse(new Certificates(List.of()));
+        Certificates answer = callWithRetry("consensus.certificates", wanted, Certificates.class)
+                .orElse(new Certificates(List.of()));
         List<Certificate> certificates = new ArrayList<>();
         for (StoredCertificate one : answer.certificates()) {
             Certificate certificate =
@@ -150,8 +154,10 @@ final class PeerWitness implements Witness {
     public List<Evidence> recorded() {
         List<Evidence> recorded = new ArrayList<>();
         for (int offset = 0; offset < MAX_PENALTIES; offset += PENALTIES_PER_PAGE) {
-            ObjectNode page =
-                    Json.object().put("offset", offset).put("limit", PENALTIES_PER_PAGE).put("proofs", true);
+            ObjectNode page = Json.object()
+                    .put("offset", offset)
+                    .put("limit", PENALTIES_PER_PAGE)
+                    .put("proofs", true);
             List<Penalty> penalties = callWithRetry("consensus.evidence", page, Faults.class)
                     .map(Faults::penalties)
                     .orElse(List.of());
@@ -215,7 +221,8 @@ final class PeerWitness implements Witness {
     private <T extends Record> T call(String method, ObjectNode parameters, Class<T> type)
             throws RpcErrorException, IOException, InterruptedException {
         if (remaining.compareTo(Duration.ZERO) <= 0) {
-            throw OperatorException.failure("timeout while reading the node at " + client.shown() + ": raise --timeout, or omit that node");
+            throw OperatorException.failure(
+                    "timeout while reading the node at " + client.shown() + ": raise --timeout, or omit that node");
         }
         long start = System.nanoTime();
         try {
@@ -238,7 +245,6 @@ final class PeerWitness implements Witness {
     }
 
     private OperatorException invalidResponse(String why) {
-        return OperatorException.failure(
-                "invalid response from " + client.shown() + ": " + why + "; omit this node");
+        return OperatorException.failure("invalid response from " + client.shown() + ": " + why + "; omit this node");
     }
 }

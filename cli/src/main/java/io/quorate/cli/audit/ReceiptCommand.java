@@ -30,7 +30,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "receipt",
         header = "Fetch a receipt for a decision, key or transaction, to check with quorate verify.",
-        description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a" + " decision or key does not exist or, with --expiry, that a transaction was not executed. That" + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
+        description = "%nThe node builds the receipt from its latest finalized state. A receipt can also prove that a"
+                + " decision or key does not exist or, with --expiry, that a transaction was not executed. That"
+                + " proof is available from one or two minutes after the expiry until ten minutes after it.%n",
         sortOptions = false,
         footer = {
             "",
@@ -85,8 +87,8 @@ public final class ReceiptCommand implements Callable<Integer> {
         @Option(
                 names = "--expiry",
                 paramLabel = "TIME",
-                description =
-                        "The transaction's expiry, as 2026-11-30T21:00:00Z or in milliseconds since" + " 1970. Required to prove that it was not executed.")
+                description = "The transaction's expiry, as 2026-11-30T21:00:00Z or in milliseconds since"
+                        + " 1970. Required to prove that it was not executed.")
         private Optional<String> expiry = Optional.empty();
 
         About about() {
@@ -123,8 +125,8 @@ public final class ReceiptCommand implements Callable<Integer> {
                                 ? Long.parseLong(text)
                                 : Instant.parse(text).toEpochMilli());
             } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
-                throw OperatorException.usage(
-                        "--expiry " + text + ": expected a time such as 2026-11-30T21:00:00Z, or milliseconds since 1970");
+                throw OperatorException.usage("--expiry " + text
+                        + ": expected a time such as 2026-11-30T21:00:00Z, or milliseconds since 1970");
             }
         }
     }
@@ -141,7 +143,8 @@ public final class ReceiptCommand implements Callable<Integer> {
                 .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         if (pin.isPresent() && !pin.get().isIn(receipt)) {
             throw OperatorException.failure(
-                    "the node's receipt does not include the trusted block: check --trusted; if it is" + " correct, try another node");
+                    "the node's receipt does not include the trusted block: check --trusted; if it is"
+                            + " correct, try another node");
         }
         byte[] bytes = protobuf ? StoredForms.encode(receipt) : ReceiptJson.write(receipt);
         if (out.isEmpty()) {
@@ -152,7 +155,8 @@ public final class ReceiptCommand implements Callable<Integer> {
         Path file = out.get();
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
         if (receipt.claim() instanceof Receipt.Unexecuted unexecuted) {
-            terminal.print("no transaction with this id and expiry " + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
+            terminal.print("no transaction with this id and expiry "
+                    + Instant.ofEpochMilli(unexecuted.expiry().millis()) + " was executed");
         }
         terminal.print("wrote " + file + " as of block " + receipt.proven().height() + ": check it with quorate"
                 + " verify " + file + " --chain GENESIS"

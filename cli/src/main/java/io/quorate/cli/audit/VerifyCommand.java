@@ -31,10 +31,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate verify}: checks a receipt, or a stopped node's disk, offline. */
 @Command(
         name = "verify",
-        header =
-                "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description =
-                "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if" + " not, 2 on a usage error.%n",
+        header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
+        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if"
+                + " not, 2 on a usage error.%n",
         sortOptions = false,
         footer = {
             "",

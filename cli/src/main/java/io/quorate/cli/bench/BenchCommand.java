@@ -32,7 +32,10 @@ import picocli.CommandLine.Spec;
         name = "bench",
         header = "Generate load over RPC, and measure latency and throughput.",
         description = {
-            "Transactions are signed locally with new keys and write random values. Latency is measured" + " from a transaction's scheduled send time until the node reports it final and durable. With" + " --clients, each client sends its next transaction when the previous one is final (closed" + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
+            "Transactions are signed locally with new keys and write random values. Latency is measured"
+                    + " from a transaction's scheduled send time until the node reports it final and durable. With"
+                    + " --clients, each client sends its next transaction when the previous one is final (closed"
+                    + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
         },
         footer = {
             "",
@@ -67,14 +70,15 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--rpc",
             paramLabel = "URL",
             defaultValue = "http://127.0.0.1:9944",
-            description =
-                    "RPC URL of a node. May be repeated; if a node stops, its load fails over to the" + " next. Default: http://127.0.0.1:9944.")
+            description = "RPC URL of a node. May be repeated; if a node stops, its load fails over to the"
+                    + " next. Default: http://127.0.0.1:9944.")
     private List<String> rpc = List.of();
 
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Number of closed-loop clients; with --rate, number of signing keys. Default: 1; with" + " --rate, 16.")
+            description = "Number of closed-loop clients; with --rate, number of signing keys. Default: 1; with"
+                    + " --rate, 16.")
     private Optional<Integer> clients = Optional.empty();
 
     @Option(names = "--rate", paramLabel = "R", description = "Total transactions per second (open loop).")
@@ -119,8 +123,8 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--warmup",
             paramLabel = "TIME",
             defaultValue = "3s",
-            description =
-                    "Unmeasured warm-up period; with --rate, the load ramps up during its first half." + " Default: 3s.")
+            description = "Unmeasured warm-up period; with --rate, the load ramps up during its first half."
+                    + " Default: 3s.")
     private String warmup = "";
 
     @Option(
@@ -202,10 +206,15 @@ public final class BenchCommand implements Callable<Integer> {
                     problems,
                     senders >= 1 && senders <= maxClients,
                     "--clients",
-                    "between 1 and " + maxClients + " (" + MAX_CLIENTS_PER_NODE + " per --rpc); for more load use --rate");
+                    "between 1 and " + maxClients + " (" + MAX_CLIENTS_PER_NODE
+                            + " per --rpc); for more load use --rate");
         }
         check(problems, size >= 0 && size <= 32_768, "--size", "between 0 and 32768");
-        check(problems, operations >= 1 && operations <= MAX_OPERATIONS, "--operations", "between 1 and " + MAX_OPERATIONS);
+        check(
+                problems,
+                operations >= 1 && operations <= MAX_OPERATIONS,
+                "--operations",
+                "between 1 and " + MAX_OPERATIONS);
         check(problems, keys >= 1, "--keys", "at least 1");
         Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
         check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));

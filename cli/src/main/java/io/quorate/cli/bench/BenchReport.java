@@ -151,7 +151,8 @@ record BenchReport(String command, Instant time, MachineInfo machineInfo, BenchO
         String kinds = measured.errors().entrySet().stream()
                 .map(each -> each.getKey() + " " + each.getValue())
                 .collect(Collectors.joining(", "));
-        return "no transaction was finalized: " + measured.counts().sent() + " sent, " + measured.counts().pending() + " still pending" + (kinds.isEmpty() ? "" : ", errors: " + kinds)
+        return "no transaction was finalized: " + measured.counts().sent() + " sent, "
+                + measured.counts().pending() + " still pending" + (kinds.isEmpty() ? "" : ", errors: " + kinds)
                 + "; check the chain with quorate status";
     }
 }

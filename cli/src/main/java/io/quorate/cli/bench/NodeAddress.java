@@ -30,7 +30,8 @@ record NodeAddress(String host, int port) {
                 || !(path == null || path.isEmpty() || path.equals("/"))
                 || uri.getRawQuery() != null
                 || uri.getRawUserInfo() != null) {
-            throw new IllegalArgumentException("is not a valid node address: expected a value such as http://127.0.0.1:9944");
+            throw new IllegalArgumentException(
+                    "is not a valid node address: expected a value such as http://127.0.0.1:9944");
         }
         return new NodeAddress(host, uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort());
     }

@@ -94,7 +94,8 @@ record BallotFile(
         try {
             BallotFile found = read(CliJson.mapper().readTree(PrivateFile.read(file, MAX_BYTES)));
             if (!found.chain.equals(chain) || !found.decision.equals(decision) || !found.instance.equals(instance)) {
-                throw OperatorException.failure("ballot file " + file + " belongs to a different ballot: it was renamed or modified");
+                throw OperatorException.failure(
+                        "ballot file " + file + " belongs to a different ballot: it was renamed or modified");
             }
             return Optional.of(found);
         } catch (IOException e) {

@@ -7,7 +7,11 @@ import picocli.CommandLine.Option;
 
 /** Options that identify an instance's ballot and the directory of its file. */
 final class BallotOptions {
-    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "The registered instance that votes.")
+    @Option(
+            names = "--instance",
+            required = true,
+            paramLabel = "INSTANCE",
+            description = "The registered instance that votes.")
     private String instance = "";
 
     @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "The decision's topic.")
@@ -16,7 +20,8 @@ final class BallotOptions {
     @Option(
             names = "--ballots",
             paramLabel = "DIR",
-            description = "Directory for ballot files, which contain the nonces. Default: ~/.local/share/quorate/ballots.")
+            description =
+                    "Directory for ballot files, which contain the nonces. Default: ~/.local/share/quorate/ballots.")
     private Optional<Path> directory = Optional.empty();
 
     String instance() {

@@ -17,15 +17,15 @@ final class BallotValue {
     @Option(
             names = "--value",
             paramLabel = "VALUE",
-            description =
-                    "The value to vote for. Visible in the process list and the shell history: use" + " --value-file or the prompt to keep it secret.")
+            description = "The value to vote for. Visible in the process list and the shell history: use"
+                    + " --value-file or the prompt to keep it secret.")
     private Optional<String> value = Optional.empty();
 
     @Option(
             names = "--value-file",
             paramLabel = "FILE",
-            description =
-                    "Read the value from the first line of a file; - for standard input. Without either" + " option, the command prompts for it.")
+            description = "Read the value from the first line of a file; - for standard input. Without either"
+                    + " option, the command prompts for it.")
     private Optional<String> file = Optional.empty();
 
     /**

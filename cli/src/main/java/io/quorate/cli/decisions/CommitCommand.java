@@ -24,8 +24,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "commit",
         header = "Commit an instance's vote in a secret ballot.",
-        description =
-                "%nGenerates a nonce, saves it with the vote in a local file, and sends only the" + " commitment. The vote itself is sent by quorate reveal, after the commit deadline. Keep" + " the file: without the nonce the vote cannot be revealed and does not count.%n",
+        description = "%nGenerates a nonce, saves it with the vote in a local file, and sends only the"
+                + " commitment. The vote itself is sent by quorate reveal, after the commit deadline. Keep"
+                + " the file: without the nonce the vote cannot be revealed and does not count.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate commit --instance sensor-1 --decision budget --value-file vote.txt"})
 public final class CommitCommand extends ClientCommand<Changed> {
@@ -81,13 +82,19 @@ public final class CommitCommand extends ClientCommand<Changed> {
         if (earlier.isPresent()) {
             if (!earlier.get().value().equals(value)) {
                 throw OperatorException.failure(
-                        "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision()) + " is already saved with a different value, and a commitment cannot be changed." + " If it was never accepted, " + renameHint(directory, chain));
+                        "a ballot of " + ballot.instance() + " on " + Quoted.of(ballot.decision())
+                                + " is already saved with a different value, and a commitment cannot be changed."
+                                + " If it was never accepted, " + renameHint(directory, chain));
             }
         }
         if (earlier.isPresent()) {
             // The reveal uses the deadline in the file, so that must agree with the chain.
             if (!earlier.get().commitDeadline().equals(rules.commitDeadline())) {
-                throw OperatorException.failure("the commit deadline of " + Quoted.of(ballot.decision()) + " is " + SecretBallot.shown(rules.commitDeadline()) + " according to this node, but " + SecretBallot.shown(earlier.get().commitDeadline()) + " in the saved ballot; nothing was sent. Either a node is faulty or the chain was" + " recreated; in the latter case, " + renameHint(directory, chain));
+                throw OperatorException.failure("the commit deadline of " + Quoted.of(ballot.decision()) + " is "
+                        + SecretBallot.shown(rules.commitDeadline()) + " according to this node, but "
+                        + SecretBallot.shown(earlier.get().commitDeadline())
+                        + " in the saved ballot; nothing was sent. Either a node is faulty or the chain was"
+                        + " recreated; in the latter case, " + renameHint(directory, chain));
             }
             return earlier.get();
         }

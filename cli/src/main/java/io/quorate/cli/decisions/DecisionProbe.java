@@ -52,8 +52,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             }
             boolean unopened = e.code() == NOT_FOUND;
             return new DecisionWait.Waiting(
-                    Optional.empty(),
-                    unopened ? Quoted.of(topic) + " has not been opened yet" : RpcClient.describe(e));
+                    Optional.empty(), unopened ? Quoted.of(topic) + " has not been opened yet" : RpcClient.describe(e));
         } catch (IOException e) {
             return new DecisionWait.Waiting(
                     Optional.empty(), String.valueOf(client.unreachable(e).getMessage()));

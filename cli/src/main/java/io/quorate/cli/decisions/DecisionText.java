@@ -132,7 +132,8 @@ final class DecisionText {
     private static String quorum(RulesJson rules) {
         long required = rules.required();
         if (rules.groups().isPresent()) {
-            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with " + rules.perGroup().orElse(0) + " or more votes for the same value";
+            return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with "
+                    + rules.perGroup().orElse(0) + " or more votes for the same value";
         }
         String kind = rules.quorum().equals("supermajority")
                 ? "supermajority: weight " + required + " of " + rules.totalWeight() + " for one value"

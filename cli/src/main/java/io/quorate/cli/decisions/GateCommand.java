@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "gate",
         header = "Wait for a decision, and report its outcome in the exit status.",
         description = {
-            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed" + " without a result. 3: timed out. 4: the command failed.",
+            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed"
+                    + " without a result. 3: timed out. 4: the command failed.",
             "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
         },
         sortOptions = false,

@@ -29,8 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         header = "Open a decision with custom rules.",
-        description =
-                "%nWithout this command, the first vote opens a decision with the default rules: a" + " majority of the first three instances to vote. Deadlines are in block time: a" + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m.%n",
+        description = "%nWithout this command, the first vote opens a decision with the default rules: a"
+                + " majority of the first three instances to vote. Deadlines are in block time: a"
+                + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m.%n",
         sortOptions = false,
         footer = {
             "",
@@ -61,8 +62,8 @@ public final class OpenCommand extends ClientCommand<Changed> {
     @Option(
             names = "--group",
             paramLabel = "ID,ID...",
-            description =
-                    "Instances of one organisation. May be repeated. A value needs votes from" + " --min-groups groups.")
+            description = "Instances of one organisation. May be repeated. A value needs votes from"
+                    + " --min-groups groups.")
     private List<String> groups = List.of();
 
     @Option(
@@ -122,14 +123,16 @@ public final class OpenCommand extends ClientCommand<Changed> {
 
     private void check() {
         if (!groups.isEmpty() && (total.isPresent() || !instances.isEmpty() || quorum.isPresent() || secret)) {
-            throw OperatorException.usage("--group cannot be combined with --instances, --total-instances, --quorum or --secret");
+            throw OperatorException.usage(
+                    "--group cannot be combined with --instances, --total-instances, --quorum or --secret");
         }
         if (secret != (commitsUntil.isPresent() && revealsUntil.isPresent())
                 || (!secret && (commitsUntil.isPresent() || revealsUntil.isPresent()))) {
             throw OperatorException.usage("--secret, --commits-until and --reveals-until must be used together");
         }
         if (secret && until.isPresent()) {
-            throw OperatorException.usage("--until is only valid for an open ballot: use --reveals-until with --secret");
+            throw OperatorException.usage(
+                    "--until is only valid for an open ballot: use --reveals-until with --secret");
         }
         if (total.isPresent() && !instances.isEmpty()) {
             throw OperatorException.usage("--total-instances and --instances are mutually exclusive");
@@ -194,7 +197,8 @@ public final class OpenCommand extends ClientCommand<Changed> {
         try {
             return Instant.parse(when).toEpochMilli();
         } catch (DateTimeParseException e) {
-            throw OperatorException.usage(option + " " + when + ": expected a timestamp such as 2030-01-01T12:00:00Z, or a duration such as 10m");
+            throw OperatorException.usage(option + " " + when
+                    + ": expected a timestamp such as 2030-01-01T12:00:00Z, or a duration such as 10m");
         }
     }
 

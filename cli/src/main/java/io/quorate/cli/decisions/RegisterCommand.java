@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "register",
         header = "Register an instance, so that it can vote.",
-        description = "%nThe node generates and stores a key for the instance. Use --key to register your own key" + " instead.%n",
+        description = "%nThe node generates and stores a key for the instance. Use --key to register your own key"
+                + " instead.%n",
         footer = {
             "",
             "Examples:",

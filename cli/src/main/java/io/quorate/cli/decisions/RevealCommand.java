@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reveal",
         header = "Reveal an instance's committed vote in a secret ballot.",
-        description =
-                "%nReads the vote and its nonce from the file that quorate commit wrote. Sends nothing" + " before the commit deadline has passed both in block time and on the local clock.%n",
+        description = "%nReads the vote and its nonce from the file that quorate commit wrote. Sends nothing"
+                + " before the commit deadline has passed both in block time and on the local clock.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate reveal --instance sensor-1 --decision budget"})
 public final class RevealCommand extends ClientCommand<Changed> {
@@ -58,8 +58,10 @@ public final class RevealCommand extends ClientCommand<Changed> {
         Path directory = ballot.directory(terminal);
         ChainId committedOn = oldChain.map(file -> Chains.load(file).chain()).orElse(chain);
         BallotFile ballotFile = BallotFile.find(directory, committedOn, ballot.decision(), ballot.instance())
-                .orElseThrow(
-                        () -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance() + " on \"" + ballot.decision() + "\" found in " + directory + ": use the machine and --ballots directory of quorate commit, and pass" + " --old-chain after a chain restart; a vote cannot be revealed without its nonce"));
+                .orElseThrow(() -> OperatorException.failure("NO_COMMITMENT: no ballot of " + ballot.instance()
+                        + " on \"" + ballot.decision() + "\" found in " + directory
+                        + ": use the machine and --ballots directory of quorate commit, and pass"
+                        + " --old-chain after a chain restart; a vote cannot be revealed without its nonce"));
         requireCommitsEnded(
                 ballotFile,
                 account.isPresent()
@@ -100,7 +102,8 @@ public final class RevealCommand extends ClientCommand<Changed> {
 
     private static OperatorException tooEarly(BlockTime deadline, long now) {
         return OperatorException.failure(
-                "TOO_EARLY: the commit phase is open for another " + SecretBallot.timeLeft(deadline, now) + ", until " + SecretBallot.shown(deadline) + "; nothing was sent");
+                "TOO_EARLY: the commit phase is open for another " + SecretBallot.timeLeft(deadline, now) + ", until "
+                        + SecretBallot.shown(deadline) + "; nothing was sent");
     }
 
     @Override

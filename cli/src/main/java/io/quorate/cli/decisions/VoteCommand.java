@@ -21,11 +21,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "vote",
         header = "Cast an instance's vote on a decision.",
-        description = "%nThe first vote opens the decision. The node signs with the key it generated for the instance;" + " use --key to sign locally.%n",
+        description = "%nThe first vote opens the decision. The node signs with the key it generated for the instance;"
+                + " use --key to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
 public final class VoteCommand extends ClientCommand<Voted> {
-    @Option(names = "--instance", required = true, paramLabel = "INSTANCE", description = "The registered instance that votes.")
+    @Option(
+            names = "--instance",
+            required = true,
+            paramLabel = "INSTANCE",
+            description = "The registered instance that votes.")
     private String instance = "";
 
     @Option(names = "--decision", required = true, paramLabel = "TOPIC", description = "The decision's topic.")

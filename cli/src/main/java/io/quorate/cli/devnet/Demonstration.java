@@ -33,7 +33,8 @@ final class Demonstration {
     }
 
     void run() throws InterruptedException {
-        terminal.print("Decision " + topic + ": which colour? Three instances may vote, each through its own validator;");
+        terminal.print(
+                "Decision " + topic + ": which colour? Three instances may vote, each through its own validator;");
         terminal.print("it is decided as soon as a majority, two of three, has voted.");
         for (int i = 0; i < INSTANCES; i++) {
             register(i);
@@ -44,7 +45,8 @@ final class Demonstration {
         for (ValidatorProcess validator : validators) {
             awaitResult(validator);
         }
-        terminal.print("Final on all " + validators.size() + ": the decision can no longer change, and every validator can prove it.");
+        terminal.print("Final on all " + validators.size()
+                + ": the decision can no longer change, and every validator can prove it.");
     }
 
     /** The command that shows the decision while the validators run. */

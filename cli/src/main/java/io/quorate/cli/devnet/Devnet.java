@@ -149,8 +149,9 @@ final class Devnet implements AutoCloseable {
         ChainId id = modules.check(bytes, "devnet").chain();
         Path file = directory.resolve("genesis.json");
         if (Files.exists(file) && !GenesisFile.read(file).chain().equals(id)) {
-            throw OperatorException.usage(directory
-                    + " contains a chain with different validators, modules or settings: choose another" + " --base-path");
+            throw OperatorException.usage(
+                    directory + " contains a chain with different validators, modules or settings: choose another"
+                            + " --base-path");
         }
         FileErrors.explain("cannot write " + file, () -> Files.write(file, bytes));
         terminal.print("  genesis   " + file);

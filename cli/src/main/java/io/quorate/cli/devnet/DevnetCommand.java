@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
         header = "Run several validators on this machine, with a demonstration.",
         description = {
             "",
-            "Each validator runs in its own process. After an example decision, a live view runs until" + " Ctrl-C stops all validators.",
+            "Each validator runs in its own process. After an example decision, a live view runs until"
+                    + " Ctrl-C stops all validators.",
             ""
         },
         sortOptions = false,
@@ -36,7 +37,11 @@ public final class DevnetCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--validators", paramLabel = "N", defaultValue = "3", description = "Number of validators. Default: 3.")
+    @Option(
+            names = "--validators",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "Number of validators. Default: 3.")
     private int validators = 3;
 
     @Option(

@@ -31,7 +31,8 @@ public final class FreePorts implements AutoCloseable {
                 return port;
             }
         }
-        throw OperatorException.failure("no free port found starting at " + first + ": stop the processes that use them");
+        throw OperatorException.failure(
+                "no free port found starting at " + first + ": stop the processes that use them");
     }
 
     /** Reserves first, so that probing the TCP port cannot interfere with a node that holds the reservation. */

@@ -39,7 +39,8 @@ final class LiveTable {
 
     /** Runs until the devnet is closed or the thread is interrupted. */
     void run() throws InterruptedException {
-        terminal.print("Press Ctrl-C to stop all validators. Dashboard: http://" + devnet.validators().get(0).rpcAddress() + "/ (each validator serves one at its RPC address)");
+        terminal.print("Press Ctrl-C to stop all validators. Dashboard: http://"
+                + devnet.validators().get(0).rpcAddress() + "/ (each validator serves one at its RPC address)");
         terminal.print("");
         for (int round = 0; !devnet.isClosed(); round++) {
             for (String line : devnet.exitMessages()) {

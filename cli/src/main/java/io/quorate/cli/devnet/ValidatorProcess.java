@@ -168,7 +168,8 @@ final class ValidatorProcess {
             return Optional.empty();
         }
         exitReported = true;
-        return Optional.of(name + " stopped with exit status " + process.exitValue() + "; last log line: " + lastLine() + " (log: " + log + ")");
+        return Optional.of(name + " stopped with exit status " + process.exitValue() + "; last log line: " + lastLine()
+                + " (log: " + log + ")");
     }
 
     private String lastLine() {

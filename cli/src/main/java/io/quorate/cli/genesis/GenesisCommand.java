@@ -56,8 +56,8 @@ public record GenesisCommand(Terminal terminal) {
             name = "new",
             header = "Create a genesis file.",
             sortOptions = false,
-            description =
-                    "%nEach validator is specified by its public keys: see quorate key generate and" + " quorate key inspect.%n",
+            description = "%nEach validator is specified by its public keys: see quorate key generate and"
+                    + " quorate key inspect.%n",
             footer = {
                 "",
                 "Examples:",
@@ -71,34 +71,50 @@ public record GenesisCommand(Terminal terminal) {
             @Option(
                             names = "--development",
                             paramLabel = "N",
-                            description = "Create a development chain with the first N (1 to 6) development keys:" + " alice, bob, ...")
+                            description = "Create a development chain with the first N (1 to 6) development keys:"
+                                    + " alice, bob, ...")
                     Optional<Integer> development,
             @Mixin SchemeOption votes,
             @Mixin NewModuleOptions modules,
             @Option(names = "--time", paramLabel = "TIME", description = "Time of the genesis block. Default: now.")
                     Optional<String> time,
-            @Option(names = "--delta", defaultValue = "250ms", description = "Assumed bound on message delay. Default: 250ms.")
+            @Option(
+                            names = "--delta",
+                            defaultValue = "250ms",
+                            description = "Assumed bound on message delay. Default: 250ms.")
                     String delta,
-            @Option(names = "--block-interval", defaultValue = "1s", description = "Block interval when idle. Default: 1s.")
+            @Option(
+                            names = "--block-interval",
+                            defaultValue = "1s",
+                            description = "Block interval when idle. Default: 1s.")
                     String interval,
             @Option(
                             names = "--epoch-duration",
                             paramLabel = "DURATION",
-                            description = "Epoch length; the validator set changes only between epochs. Default: " + EPOCH + "; 20s for development.")
+                            description = "Epoch length; the validator set changes only between epochs. Default: "
+                                    + EPOCH + "; 20s for development.")
                     Optional<String> epoch,
             @Option(
                             names = "--max-block-bytes",
                             paramLabel = "N",
-                            description = "Maximum block size. Default: " + MAX_BLOCK_BYTES + ", or more if the scheme needs it.")
+                            description = "Maximum block size. Default: " + MAX_BLOCK_BYTES
+                                    + ", or more if the scheme needs it.")
                     Optional<Integer> maxBytes,
-            @Option(names = "--max-block-transactions", defaultValue = "5000", description = "Maximum transactions per block. Default: 5000.")
+            @Option(
+                            names = "--max-block-transactions",
+                            defaultValue = "5000",
+                            description = "Maximum transactions per block. Default: 5000.")
                     int maxTransactions,
             @Option(
                             names = "--max-block-operations",
                             defaultValue = "" + BlockLimits.DEFAULT_OPERATIONS,
-                            description = "Maximum operations per block. Default: " + BlockLimits.DEFAULT_OPERATIONS + ".")
+                            description =
+                                    "Maximum operations per block. Default: " + BlockLimits.DEFAULT_OPERATIONS + ".")
                     int maxOperations,
-            @Option(names = "--out", paramLabel = "FILE", description = "Output file; must not exist. Default: standard output.")
+            @Option(
+                            names = "--out",
+                            paramLabel = "FILE",
+                            description = "Output file; must not exist. Default: standard output.")
                     Optional<Path> out) {
         boolean forDevelopment = development.isPresent();
         SignatureScheme scheme = votes.scheme();
@@ -106,8 +122,7 @@ public record GenesisCommand(Terminal terminal) {
         development.ifPresent(count -> members.addAll(developmentMembers(count, scheme)));
         members.addAll(validators.members());
         if (members.isEmpty()) {
-            throw OperatorException.usage(
-                    "genesis new: no validators specified: pass --validator or --development N");
+            throw OperatorException.usage("genesis new: no validators specified: pass --validator or --development N");
         }
         Genesis genesis = new Genesis(
                         new ChainId(Hash.ZERO),
@@ -154,7 +169,8 @@ public record GenesisCommand(Terminal terminal) {
                     text.map(Instant::parse).orElseGet(() -> Instant.now().truncatedTo(ChronoUnit.SECONDS));
             return new BlockTime(time.toEpochMilli());
         } catch (DateTimeParseException | IllegalArgumentException e) {
-            throw OperatorException.usage("--time " + text.orElse("") + ": expected a time such as 2025-01-01T00:00:00Z");
+            throw OperatorException.usage(
+                    "--time " + text.orElse("") + ": expected a time such as 2025-01-01T00:00:00Z");
         }
     }
 
@@ -193,9 +209,11 @@ public record GenesisCommand(Terminal terminal) {
         terminal.print("timing      delta " + Durations.format(genesis.delta()) + ", block interval "
                 + Durations.format(genesis.blockInterval()) + ", epoch " + Durations.format(genesis.epochDuration()));
         terminal.print("blocks      at most " + genesis.limits());
-        terminal.print("power       " + total + ", quorum " + total.leastQuorum() + ", Byzantine power tolerated " + total.toleratedByzantine());
+        terminal.print("power       " + total + ", quorum " + total.leastQuorum() + ", Byzantine power tolerated "
+                + total.toleratedByzantine());
         Staking staking = genesis.staking();
-        terminal.print("penalties   equivocation " + percent(staking.equivocationPenalty()) + ", invalid proposal " + percent(staking.invalidProposalPenalty()) + " of the stake");
+        terminal.print("penalties   equivocation " + percent(staking.equivocationPenalty()) + ", invalid proposal "
+                + percent(staking.invalidProposalPenalty()) + " of the stake");
         terminal.print("leaders     weighted by stake" + (staking.reputation() ? " x reputation" : "")
                 + (staking.age() ? " x age" : ""));
         for (ModuleSpec module : genesis.modules()) {

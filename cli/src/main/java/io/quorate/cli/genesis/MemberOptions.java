@@ -34,6 +34,7 @@ public final class MemberOptions {
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage("--validator " + named[0] + ": invalid key or stake: " + e.getMessage());
         }
-        throw OperatorException.usage("--validator " + text + ": expected NAME=CONSENSUSKEY,ACCOUNTKEY or NAME=CONSENSUSKEY,ACCOUNTKEY,STAKE");
+        throw OperatorException.usage("--validator " + text
+                + ": expected NAME=CONSENSUSKEY,ACCOUNTKEY or NAME=CONSENSUSKEY,ACCOUNTKEY,STAKE");
     }
 }

@@ -79,8 +79,7 @@ public final class TestnetCommand implements Callable<Integer> {
             names = "--hosts",
             split = ",",
             paramLabel = "HOST",
-            description =
-                    "Address or host name of each validator. Default: the service names in the compose file.")
+            description = "Address or host name of each validator. Default: the service names in the compose file.")
     private List<String> hosts = List.of();
 
     @Option(names = "--name", defaultValue = "testnet", paramLabel = "NAME", description = "Name of the chain.")
@@ -134,7 +133,9 @@ public final class TestnetCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
         }
-        terminal.print("wrote chain " + name + " with " + count + " validators to " + output + ": copy each of the directories " + machines.get(0).name() + " to " + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
+        terminal.print("wrote chain " + name + " with " + count + " validators to " + output
+                + ": copy each of the directories " + machines.get(0).name() + " to "
+                + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
         return 0;
     }
 
@@ -234,8 +235,8 @@ public final class TestnetCommand implements Callable<Integer> {
     private byte[] compose(List<Machine> machines) throws IOException {
         // Only the current user can read the directories, so the containers run as that user.
         String user = Files.getAttribute(output, "unix:uid") + ":" + Files.getAttribute(output, "unix:gid");
-        StringBuilder text =
-                new StringBuilder("# Runs all validators on one machine, from the image quorate (docker build -t quorate .):"
+        StringBuilder text = new StringBuilder(
+                "# Runs all validators on one machine, from the image quorate (docker build -t quorate .):"
                         + " docker compose up\n"
                         + "# RPC and metrics are published on this machine's loopback only. Commands that act with a"
                         + " node's keys take\n"

@@ -42,8 +42,8 @@ import picocli.CommandLine.Option;
         addMethodSubcommands = false,
         header = "Generate, show, import and export keys.",
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "%nKeys are in DIR/keystore, one file each. The node's own keys are named node," + " validator and account.%n",
+        description = "%nKeys are in DIR/keystore, one file each. The node's own keys are named node,"
+                + " validator and account.%n",
         footer = {
             "",
             "Examples:",
@@ -145,7 +145,8 @@ public final class KeyCommand {
             return store(keystore, name.orElse(purpose.id()), entry, json);
         } catch (IllegalArgumentException e) {
             // Without the cause, whose message may contain a part of the secret.
-            throw OperatorException.failure(file + " does not contain a valid seed: expected exactly " + 2 * scheme.seedLength() + " hexadecimal digits");
+            throw OperatorException.failure(file + " does not contain a valid seed: expected exactly "
+                    + 2 * scheme.seedLength() + " hexadecimal digits");
         }
     }
 
@@ -248,8 +249,8 @@ public final class KeyCommand {
             @Option(names = "--json", description = JSON_HELP) boolean json) {
         Optional<DevelopmentKeys> keys = development.get();
         if (keys.isPresent() == basePath.isPresent()) {
-            throw OperatorException.usage(
-                    "key inspect: specify either --base-path or one of --alice, --bob, --charlie," + " --dave, --eve, --ferdie");
+            throw OperatorException.usage("key inspect: specify either --base-path or one of --alice, --bob, --charlie,"
+                    + " --dave, --eve, --ferdie");
         }
         ObjectNode shown = Json.object();
         if (keys.isPresent()) {
@@ -312,7 +313,8 @@ public final class KeyCommand {
         String seed = HexFormat.of().formatHex(entry.seed()) + "\n";
         FileErrors.explain(
                 "cannot write " + file, () -> PrivateFile.write(file, seed.getBytes(StandardCharsets.US_ASCII)));
-        terminal.print("wrote the secret seed of " + entry.purpose().id() + " key " + name + " to " + file + ": anyone who can read it can sign with this key");
+        terminal.print("wrote the secret seed of " + entry.purpose().id() + " key " + name + " to " + file
+                + ": anyone who can read it can sign with this key");
         return 0;
     }
 }

@@ -44,7 +44,8 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "To move a validator: stop the old node permanently, export, copy the keys and the file," + " import, and start the new node.",
+            "To move a validator: stop the old node permanently, export, copy the keys and the file,"
+                    + " import, and start the new node.",
             ""
         },
         footer = {
@@ -136,7 +137,8 @@ record ProtectionCommand(Terminal terminal) {
         ProtectionFile history = options.history();
         String json = CliJson.pretty(history.toJson()) + "\n";
         FileErrors.explain("cannot write " + file, () -> Files.writeString(file, json, StandardOpenOption.CREATE_NEW));
-        terminal.print("exported the signing history up to round " + history.highest() + " to " + file + ": do not start this node again; if you do, stop it and export again");
+        terminal.print("exported the signing history up to round " + history.highest() + " to " + file
+                + ": do not start this node again; if you do, stop it and export again");
         return 0;
     }
 
@@ -154,22 +156,29 @@ record ProtectionCommand(Terminal terminal) {
                     Path file) {
         ProtectionFile history = read(file);
         if (!history.chain().equals(options.chainId())) {
-            throw OperatorException.failure(file + " belongs to chain " + history.chain() + ", not " + options.chainId() + ": pass the --chain that it was exported from");
+            throw OperatorException.failure(file + " belongs to chain " + history.chain() + ", not " + options.chainId()
+                    + ": pass the --chain that it was exported from");
         }
         if (!Files.isDirectory(options.basePath())) {
-            throw OperatorException.failure("base path " + options.basePath() + " does not exist: check --base-path, or import the validator's keys there first (quorate key" + " import)");
+            throw OperatorException.failure("base path " + options.basePath()
+                    + " does not exist: check --base-path, or import the validator's keys there first (quorate key"
+                    + " import)");
         }
         Optional<PublicKey> own = options.validator();
         if (own.isPresent() && history.validator().isPresent() && !own.equals(history.validator())) {
-            throw OperatorException.failure(file + " belongs to validator key " + history.validator().get() + ", but the key in " + NodeKeys.directory(options.basePath()) + " is " + own.get() + ": move the key first, or use the correct file");
+            throw OperatorException.failure(file + " belongs to validator key "
+                    + history.validator().get() + ", but the key in " + NodeKeys.directory(options.basePath()) + " is "
+                    + own.get() + ": move the key first, or use the correct file");
         }
         Optional<PublicKey> key = own.or(history::validator);
         if (key.isEmpty() && !history.signed().isEmpty()) {
-            throw OperatorException.failure("no validator key found in " + file + " or in the keystore of " + options.basePath() + ": import the key first (quorate key import)");
+            throw OperatorException.failure("no validator key found in " + file + " or in the keystore of "
+                    + options.basePath() + ": import the key first (quorate key import)");
         }
         key.ifPresent(signer -> checkSignatures(options.genesis(), signer, history, file));
         int votes = options.with((base, journal) -> merge(journal, options.history(journal::recover), history));
-        terminal.print("this node will not sign at or below round " + history.floor() + "; imported " + votes + " later votes, which it will resend and never contradict");
+        terminal.print("this node will not sign at or below round " + history.floor() + "; imported " + votes
+                + " later votes, which it will resend and never contradict");
         return 0;
     }
 
@@ -178,7 +187,8 @@ record ProtectionCommand(Terminal terminal) {
         SignatureScheme scheme = Chains.votes(genesis);
         for (Vote vote : history.signed()) {
             if (!scheme.verify(signer, SigningBytes.of(genesis.chain(), vote.subject()), vote.signature())) {
-                throw OperatorException.failure(file + " contains a vote, " + vote.subject() + ", that validator key " + signer + " did not sign: export it again");
+                throw OperatorException.failure(file + " contains a vote, " + vote.subject() + ", that validator key "
+                        + signer + " did not sign: export it again");
             }
         }
     }
@@ -203,9 +213,13 @@ record ProtectionCommand(Terminal terminal) {
             header = "Resume signing after a duplicate key was detected, or discard the votes of one round.",
             description = {
                 "",
-                "A validator stops signing until the next epoch when another node uses its key. Stop the" + " other node permanently, then resume this one.",
+                "A validator stops signing until the next epoch when another node uses its key. Stop the"
+                        + " other node permanently, then resume this one.",
                 "",
-                "With --round, the validator discards its votes of that round and may sign there again." + " If other nodes have an old vote, the two prove equivocation: the validator is slashed" + " and jailed permanently. Use it only if the chain has halted because this validator" + " cannot vote either way.",
+                "With --round, the validator discards its votes of that round and may sign there again."
+                        + " If other nodes have an old vote, the two prove equivocation: the validator is slashed"
+                        + " and jailed permanently. Use it only if the chain has halted because this validator"
+                        + " cannot vote either way.",
                 ""
             },
             footer = {"", "Example:", "  quorate key protection resume --base-path DIR --chain mine.json"})
@@ -223,7 +237,8 @@ record ProtectionCommand(Terminal terminal) {
                 found[0] |= silence;
                 if (entry instanceof Entry.Floor floor
                         && discarded.filter(one -> !one.isAfter(floor.round())).isPresent()) {
-                    throw OperatorException.failure("this validator cannot sign at or below round " + floor.round() + ", which the chain has passed: specify the round that quorate status shows");
+                    throw OperatorException.failure("this validator cannot sign at or below round " + floor.round()
+                            + ", which the chain has passed: specify the round that quorate status shows");
                 }
                 boolean ofRound = entry instanceof Entry.Signed signed
                         && discarded.equals(Optional.of(signed.vote().subject().round()));
@@ -236,7 +251,8 @@ record ProtectionCommand(Terminal terminal) {
             return found[0];
         });
         terminal.print(discarded
-                .map(one -> "discarded the votes of round " + one + ": this validator may sign there again unless the chain has passed it")
+                .map(one -> "discarded the votes of round " + one
+                        + ": this validator may sign there again unless the chain has passed it")
                 .orElse(
                         silenced
                                 ? "this validator will resume signing when it is started"

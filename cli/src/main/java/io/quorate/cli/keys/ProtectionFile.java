@@ -109,7 +109,8 @@ record ProtectionFile(ChainId chain, Optional<PublicKey> validator, Round floor,
         Vote toVote() {
             boolean nullify = kind == VoteKind.NULLIFY;
             if (parentView.isEmpty() != nullify || blockId.isEmpty() != nullify) {
-                throw new IllegalArgumentException("parentView and blockId must be absent in a nullify vote and present in any other");
+                throw new IllegalArgumentException(
+                        "parentView and blockId must be absent in a nullify vote and present in any other");
             }
             return new Vote(
                     nullify

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
         name = "rotate",
         header = "Rotate the consensus key of a running validator.",
         description = {
-            "%nThe node generates the new key, stores it in its keystore, and votes with it from the" + " next epoch on. No restart is needed. Back up the keystore afterwards.%n"
+            "%nThe node generates the new key, stores it in its keystore, and votes with it from the"
+                    + " next epoch on. No restart is needed. Back up the keystore afterwards.%n"
         },
         footer = {"", "Example:", "  quorate key rotate"})
 final class RotateCommand extends ClientCommand<Rotated> {
@@ -26,6 +27,7 @@ final class RotateCommand extends ClientCommand<Rotated> {
 
     @Override
     protected void show(Rotated answer, Terminal terminal) {
-        terminal.show("final in block " + answer.height() + ": key " + answer.publicKey() + " is active from epoch " + answer.epoch());
+        terminal.show("final in block " + answer.height() + ": key " + answer.publicKey() + " is active from epoch "
+                + answer.epoch());
     }
 }

@@ -25,7 +25,11 @@ import picocli.CommandLine.Option;
         header = "Run a validator or a full node.",
         customSynopsis = "quorate [node] [--alice|--bob|--charlie|--dave|--eve|--ferdie] [--validator] [OPTIONS]",
         sortOptions = false,
-        description = {"", "Precedence: built-in defaults < --config TOML < environment (QUORATE_RPC_PORT) < options.", ""},
+        description = {
+            "",
+            "Precedence: built-in defaults < --config TOML < environment (QUORATE_RPC_PORT) < options.",
+            ""
+        },
         footer = {
             "",
             "Examples:",
@@ -125,8 +129,7 @@ public final class NodeCommand implements Callable<Integer> {
                 .filter(id -> isGiven("--" + id))
                 .toList();
         if (keys.size() > 1) {
-            throw OperatorException.usage(
-                    "--" + String.join(" and --", keys) + " are mutually exclusive");
+            throw OperatorException.usage("--" + String.join(" and --", keys) + " are mutually exclusive");
         }
         keys.forEach(id -> given.put(DEVELOPMENT_KEY, id));
         for (Setting<?> setting : Setting.all()) {

@@ -52,8 +52,8 @@ public final class AccountOptions {
 
     /** The keystore. Fails for development keys, which are in none. */
     Keystore keystore() {
-        return keystore(basePath.orElseThrow(() -> OperatorException.usage(
-                "development keys are public and have no keystore: pass --base-path")));
+        return keystore(basePath.orElseThrow(
+                () -> OperatorException.usage("development keys are public and have no keystore: pass --base-path")));
     }
 
     /** The keystore under a base path, which must exist. */

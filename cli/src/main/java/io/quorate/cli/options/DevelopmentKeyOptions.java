@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 public final class DevelopmentKeyOptions {
     private final List<DevelopmentKeys> chosen = new ArrayList<>();
 
-    @Option(names = "--alice", description = "Use the public development keys of alice. Likewise --bob, --charlie, --dave, --eve, --ferdie.")
+    @Option(
+            names = "--alice",
+            description =
+                    "Use the public development keys of alice. Likewise --bob, --charlie, --dave, --eve, --ferdie.")
     void alice(boolean given) {
         choose(DevelopmentKeys.ALICE, given);
     }
@@ -49,7 +52,8 @@ public final class DevelopmentKeyOptions {
 
     public Optional<DevelopmentKeys> get() {
         if (chosen.size() > 1) {
-            throw OperatorException.usage("--" + chosen.get(0).id() + " and --" + chosen.get(1).id() + " are mutually exclusive");
+            throw OperatorException.usage(
+                    "--" + chosen.get(0).id() + " and --" + chosen.get(1).id() + " are mutually exclusive");
         }
         return chosen.stream().findFirst();
     }

@@ -22,8 +22,7 @@ public record KeystorePassphrase(Optional<Passphrase> passphrase) implements Aut
     public static KeystorePassphrase obtain(boolean plain, Optional<Path> file, Terminal terminal, boolean isNew) {
         if (plain) {
             if (file.isPresent()) {
-                throw OperatorException.usage(
-                        "--no-passphrase and --passphrase-file are mutually exclusive");
+                throw OperatorException.usage("--no-passphrase and --passphrase-file are mutually exclusive");
             }
             return new KeystorePassphrase(Optional.empty());
         }
@@ -34,7 +33,8 @@ public record KeystorePassphrase(Optional<Passphrase> passphrase) implements Aut
     private static Passphrase ask(Terminal terminal, boolean isNew) {
         Optional<Console> found = Optional.ofNullable(System.console());
         if (!terminal.interactive() || found.isEmpty()) {
-            throw OperatorException.usage("a passphrase is required: pass --passphrase-file, set " + PassphraseSource.VARIABLE + ", or use --no-passphrase for a development chain");
+            throw OperatorException.usage("a passphrase is required: pass --passphrase-file, set "
+                    + PassphraseSource.VARIABLE + ", or use --no-passphrase for a development chain");
         }
         Console console = found.get();
         char[] first = read(console, "Passphrase: ");

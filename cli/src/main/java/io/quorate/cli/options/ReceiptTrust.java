@@ -23,7 +23,8 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
     public Outcome.Proven verify(Receipt receipt, String what) {
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
         if (outcome instanceof Outcome.Refused refused) {
-            throw OperatorException.failure("the node's receipt for " + what + " failed verification at check " + refused.check().id() + ": " + refused.reason());
+            throw OperatorException.failure("the node's receipt for " + what + " failed verification at check "
+                    + refused.check().id() + ": " + refused.reason());
         }
         return (Outcome.Proven) outcome;
     }

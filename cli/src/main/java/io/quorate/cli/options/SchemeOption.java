@@ -14,12 +14,14 @@ public final class SchemeOption {
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
-            description = "The chain's signature scheme: ed25519 (default), ml-dsa-65, falcon-1024, or the hybrids" + " ed25519+ml-dsa-65 and ed25519+falcon-1024, which require both signatures.")
+            description = "The chain's signature scheme: ed25519 (default), ml-dsa-65, falcon-1024, or the hybrids"
+                    + " ed25519+ml-dsa-65 and ed25519+falcon-1024, which require both signatures.")
     private String id = "ed25519";
 
     public SignatureScheme scheme() {
         return SignatureSchemes.byId(id)
-                .orElseThrow(() -> OperatorException.usage("--scheme: unknown scheme \"" + Nearest.shortened(id) + "\"; " + Nearest.hint(id, SignatureSchemes.IDS)));
+                .orElseThrow(() -> OperatorException.usage("--scheme: unknown scheme \"" + Nearest.shortened(id)
+                        + "\"; " + Nearest.hint(id, SignatureSchemes.IDS)));
     }
 
     /** The limits, with the block size raised if necessary to fit evidence of this scheme. */

@@ -17,8 +17,8 @@ public final class TrustedOption {
     @Option(
             names = "--trusted",
             paramLabel = "HEIGHT:ID",
-            description =
-                    "A block that is known to be final: proofs must start from it. Proofs from genesis" + " alone trust the keys of every past quorum.")
+            description = "A block that is known to be final: proofs must start from it. Proofs from genesis"
+                    + " alone trust the keys of every past quorum.")
     private Optional<String> text = Optional.empty();
 
     public Optional<Pin> pin() {
@@ -37,10 +37,12 @@ public final class TrustedOption {
     public static void requireIn(BlockStore store, Path path, Pin pin) {
         Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
         BlockHeader own = store.header(pin.height())
-                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height() + " to compare with --trusted: specify a block from " + store.oldest() + " to " + head));
+                .orElseThrow(() -> OperatorException.failure(path + " has no block " + pin.height()
+                        + " to compare with --trusted: specify a block from " + store.oldest() + " to " + head));
         if (!pin.is(own)) {
-            throw OperatorException.failure(
-                    path + " has block " + Pin.of(own) + ", not the trusted block: check --trusted; if it is correct, this is a fork: see" + " quorate forensics");
+            throw OperatorException.failure(path + " has block " + Pin.of(own)
+                    + ", not the trusted block: check --trusted; if it is correct, this is a fork: see"
+                    + " quorate forensics");
         }
     }
 

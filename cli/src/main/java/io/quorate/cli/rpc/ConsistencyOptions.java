@@ -15,8 +15,9 @@ public final class ConsistencyOptions {
     @Option(
             names = "--consistency",
             paramLabel = "LEVEL",
-            description =
-                    "bounded: fails if the node knows it is stale. stale: the node's current state," + " however old. linearizable: reflects every completed write. Default: bounded;" + " linearizable for a single read with several nodes.")
+            description = "bounded: fails if the node knows it is stale. stale: the node's current state,"
+                    + " however old. linearizable: reflects every completed write. Default: bounded;"
+                    + " linearizable for a single read with several nodes.")
     private Optional<String> level = Optional.empty();
 
     @Option(

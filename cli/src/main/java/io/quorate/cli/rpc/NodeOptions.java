@@ -16,13 +16,15 @@ public final class NodeOptions {
             split = ",",
             paramLabel = "URL",
             defaultValue = RpcClient.DEFAULT_URL,
-            description = "RPC URL of the node. Default: ${DEFAULT-VALUE}. With several (URL,URL), fails over to the" + " next when one is unreachable or stale.")
+            description = "RPC URL of the node. Default: ${DEFAULT-VALUE}. With several (URL,URL), fails over to the"
+                    + " next when one is unreachable or stale.")
     private List<String> urls = List.of(RpcClient.DEFAULT_URL);
 
     @Option(
             names = "--rpc-token-file",
             paramLabel = "FILE",
-            description = "File with the bearer token on its first line; sent to every URL. Default: the operator" + " token of your local node.")
+            description = "File with the bearer token on its first line; sent to every URL. Default: the operator"
+                    + " token of your local node.")
     private Optional<Path> tokenFile = Optional.empty();
 
     @Option(

@@ -156,7 +156,9 @@ public record RpcClient(RpcConnection connection) {
         } else if (e instanceof ConnectException || e.getCause() instanceof ConnectException) {
             line = "cannot connect to " + where + ": start the node, or specify its address with --rpc URL";
         } else if (e instanceof SocketException || e instanceof EOFException) {
-            line = "the server at " + where + " closed the connection, possibly after accepting the request: the node may be stopping or" + " overloaded; otherwise check --rpc";
+            line = "the server at " + where
+                    + " closed the connection, possibly after accepting the request: the node may be stopping or"
+                    + " overloaded; otherwise check --rpc";
         } else if (String.valueOf(e.getMessage()).startsWith("HTTP status 401")) {
             line = "authentication failed at " + where + " (HTTP 401): pass a token with --rpc-token-file";
         } else {

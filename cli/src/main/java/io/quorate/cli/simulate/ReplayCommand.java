@@ -92,8 +92,7 @@ public final class ReplayCommand implements Callable<Integer> {
         try {
             new CommandLine(command).parseArgs(options.split(" ", -1));
         } catch (ParameterException e) {
-            throw OperatorException.failure(
-                    "the first line of " + file + " has invalid options: " + e.getMessage());
+            throw OperatorException.failure("the first line of " + file + " has invalid options: " + e.getMessage());
         }
         return command.scenario();
     }

@@ -28,7 +28,9 @@ import picocli.CommandLine.Spec;
         header = "Simulate a cluster with faulty nodes.",
         description = {
             "",
-            "Runs the node's consensus code for every validator in one thread and virtual time. The same" + " options and seed give the same run. At the end the network heals, and all honest nodes" + " must converge; every invariant is checked after each event. Exit status 1 if one is violated.",
+            "Runs the node's consensus code for every validator in one thread and virtual time. The same"
+                    + " options and seed give the same run. At the end the network heals, and all honest nodes"
+                    + " must converge; every invariant is checked after each event. Exit status 1 if one is violated.",
             ""
         },
         sortOptions = false,
@@ -63,14 +65,15 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--byzantine",
             paramLabel = "KIND",
             split = ",",
-            description = "Byzantine behaviours, assigned round-robin; KIND+KIND combines two. Default: equivocate." + " Kinds: silent, equivocate, equivocate-to-one, double-notarize, double-finalize," + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold," + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify," + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood," + " split-finalize, split-notarize.")
+            description = "Byzantine behaviours, assigned round-robin; KIND+KIND combines two. Default: equivocate."
+                    + " Kinds: silent, equivocate, equivocate-to-one, double-notarize, double-finalize,"
+                    + " nullify-and-finalize, invalid-block, wrong-root, stale-parent, withhold,"
+                    + " forge-certificates, replay, future-spam, frame, half, twins, mangle, dawdle, nullify,"
+                    + " brag, chameleon, over-limit, bad-transaction, forge-evidence, signature-flood,"
+                    + " split-finalize, split-notarize.")
     private List<String> byzantine = new ArrayList<>();
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            defaultValue = "42",
-            description = "Random seed. Default: 42.")
+    @Option(names = "--seed", paramLabel = "N", defaultValue = "42", description = "Random seed. Default: 42.")
     private long seed = 42;
 
     @Option(
@@ -79,7 +82,11 @@ public final class SimulateCommand implements Callable<Integer> {
             description = "Rounds before the network heals; it waits for --partition and --crashes. Default: 5.")
     private Optional<Long> rounds = Optional.empty();
 
-    @Option(names = "--powers", paramLabel = "P", split = ",", description = "Voting power of each node. Default: 1 each.")
+    @Option(
+            names = "--powers",
+            paramLabel = "P",
+            split = ",",
+            description = "Voting power of each node. Default: 1 each.")
     private List<Long> powers = new ArrayList<>();
 
     @Option(
@@ -107,13 +114,13 @@ public final class SimulateCommand implements Callable<Integer> {
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = ChainSettings.SIMULATED,
-            description =
-                    "Signature scheme, as in genesis files. Default: simulated, which is much faster.")
+            description = "Signature scheme, as in genesis files. Default: simulated, which is much faster.")
     private String scheme = ChainSettings.SIMULATED;
 
     @Option(
             names = "--mix",
-            description = "Generate the validator set, network and faults from the seed, as in a soak test. Excludes" + " the options that set them; --rounds defaults to 100.")
+            description = "Generate the validator set, network and faults from the seed, as in a soak test. Excludes"
+                    + " the options that set them; --rounds defaults to 100.")
     private boolean mix;
 
     @Option(
@@ -126,8 +133,8 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--stop-after",
             paramLabel = "N",
-            description =
-                    "With --mix: heal the network after N rounds, keeping the fault schedule generated" + " for --rounds.")
+            description = "With --mix: heal the network after N rounds, keeping the fault schedule generated"
+                    + " for --rounds.")
     private Optional<Long> stopAfter = Optional.empty();
 
     @Option(names = "--minutes", paramLabel = "N", description = "With --mix: run consecutive seeds for N minutes.")
@@ -139,8 +146,8 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "DIR",
-            description =
-                    "With --minutes: write the traces of the first " + Soak.MAX_TRACES + " failing seeds to this directory.")
+            description = "With --minutes: write the traces of the first " + Soak.MAX_TRACES
+                    + " failing seeds to this directory.")
     private Optional<Path> keep = Optional.empty();
 
     @Option(names = "--trace", paramLabel = "FILE", description = "Write every event, for quorate replay.")
@@ -175,15 +182,16 @@ public final class SimulateCommand implements Callable<Integer> {
     private void checkScheme() {
         if (!scheme.equals(ChainSettings.SIMULATED)
                 && SignatureSchemes.byId(scheme).isEmpty()) {
-            throw OperatorException.usage("simulate: --scheme: unknown scheme \"" + Nearest.shortened(scheme) + "\"; " + Nearest.hint(scheme, SignatureSchemes.IDS));
+            throw OperatorException.usage("simulate: --scheme: unknown scheme \"" + Nearest.shortened(scheme) + "\"; "
+                    + Nearest.hint(scheme, SignatureSchemes.IDS));
         }
     }
 
     private int soak(int length) throws InterruptedException {
         int parallelRuns = jobs.orElse(1);
         if (length < 1 || length > MAX_MINUTES || parallelRuns < 1 || parallelRuns > MAX_JOBS) {
-            throw OperatorException.usage(
-                    "simulate: --minutes must be between 1 and " + MAX_MINUTES + ", and --jobs between 1 and " + MAX_JOBS);
+            throw OperatorException.usage("simulate: --minutes must be between 1 and " + MAX_MINUTES
+                    + ", and --jobs between 1 and " + MAX_JOBS);
         }
         return new Soak(terminal, checkedRounds(), scheme, json, keep).run(seed, parallelRuns, length);
     }
@@ -244,8 +252,7 @@ public final class SimulateCommand implements Callable<Integer> {
     private long checkedRounds() {
         long count = rounds();
         if (count < 1 || count > MAX_MIX_ROUNDS) {
-            throw OperatorException.usage(
-                    "simulate: --rounds " + count + ": must be between 1 and " + MAX_MIX_ROUNDS);
+            throw OperatorException.usage("simulate: --rounds " + count + ": must be between 1 and " + MAX_MIX_ROUNDS);
         }
         stopAfter.filter(last -> last < 1 || last > count).ifPresent(last -> {
             throw OperatorException.usage(

@@ -100,7 +100,9 @@ final class Soak {
             terminal.print(CliJson.pretty(report(fleet, firstSeed)));
         } else {
             terminal.print(line(fleet, start));
-            terminal.print("Seeds " + firstSeed + " to " + (firstSeed + fleet.runs() - 1) + ", each " + views + " views before the network heals; " + fleet.messages() + " messages, " + fleet.crashes() + " crashes");
+            terminal.print("Seeds " + firstSeed + " to " + (firstSeed + fleet.runs() - 1) + ", each " + views
+                    + " views before the network heals; " + fleet.messages() + " messages, " + fleet.crashes()
+                    + " crashes");
             terminal.print("Mix: "
                     + fleet.mix().entrySet().stream()
                             .map(entry -> entry.getKey() + " " + entry.getValue())

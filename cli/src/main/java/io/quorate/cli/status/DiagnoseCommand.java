@@ -18,7 +18,10 @@ import picocli.CommandLine.Mixin;
         header = "Explain why blocks are not being finalized, and suggest a fix.",
         description = {
             "",
-            "Queries one node, which responds even if consensus has stalled. The exit status is 0 only" + " if new blocks are being finalized. It is 1 otherwise, and also if the node is catching up," + " has a damaged database, or is a validator that lacks its key or has suspended signing. If" + " no quorum is connected, the command waits several seconds for new blocks."
+            "Queries one node, which responds even if consensus has stalled. The exit status is 0 only"
+                    + " if new blocks are being finalized. It is 1 otherwise, and also if the node is catching up,"
+                    + " has a damaged database, or is a validator that lacks its key or has suspended signing. If"
+                    + " no quorum is connected, the command waits several seconds for new blocks."
         },
         footer = {"", "Example:", "  quorate diagnose --rpc http://127.0.0.1:9945"})
 public final class DiagnoseCommand implements Callable<Integer> {
@@ -45,7 +48,10 @@ public final class DiagnoseCommand implements Callable<Integer> {
             diagnosis = diagnose(client);
         }
         if (diagnosis.finalizes() && diagnosis.isUnclearSince(first)) {
-            throw OperatorException.failure("no quorum is connected to this node, and too few blocks arrived in " + MAX_POLLS * POLL_INTERVAL_MILLIS / 1_000 + " s to tell whether the chain is live: retry after three block intervals; quorate status" + " lists the missing validators");
+            throw OperatorException.failure("no quorum is connected to this node, and too few blocks arrived in "
+                    + MAX_POLLS * POLL_INTERVAL_MILLIS / 1_000
+                    + " s to tell whether the chain is live: retry after three block intervals; quorate status"
+                    + " lists the missing validators");
         }
         ObjectNode all = Json.object();
         all.set("health", Json.of(diagnosis.health()));

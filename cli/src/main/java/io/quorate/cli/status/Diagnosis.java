@@ -49,7 +49,8 @@ record Diagnosis(Health health, Validators set) {
      */
     boolean isUnclearSince(Diagnosis first) {
         // A node that is cut off sees the halt a moment before it sees that its peers are silent.
-        boolean mayBePartitioned = is(Progress.STALLED) && hasQuorum() && health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
+        boolean mayBePartitioned =
+                is(Progress.STALLED) && hasQuorum() && health.sinceFinalizedMillis() < PARTITION_DETECTION_MILLIS;
         return mayBePartitioned || (finalizes() && !hasQuorum() && height() < first.height() + 2);
     }
 
@@ -121,25 +122,33 @@ record Diagnosis(Health health, Validators set) {
                     + KeyCheck.ADVICE;
         }
         if (signing() == NodeSigning.SILENCED) {
-            return "two nodes are using this validator's key: stop the duplicate permanently. If this node is" + " the one to keep, stop it too, run 'quorate key protection resume', and restart it;" + " otherwise it resumes signing in the next epoch";
+            return "two nodes are using this validator's key: stop the duplicate permanently. If this node is"
+                    + " the one to keep, stop it too, run 'quorate key protection resume', and restart it;"
+                    + " otherwise it resumes signing in the next epoch";
         }
         if (isCatchingUp()) {
-            return "wait for the node to catch up; retry in 15 s to check that its peers still have the missing" + " blocks";
+            return "wait for the node to catch up; retry in 15 s to check that its peers still have the missing"
+                    + " blocks";
         }
         List<String> steps = new ArrayList<>();
         for (BannedValidator banned : health.banned()) {
-            steps.add("check this node's log for why it banned the node of " + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s lifts the ban)");
+            steps.add("check this node's log for why it banned the node of "
+                    + banned.member().label() + " (quorate peers ban " + banned.peer() + " --time 1s lifts the ban)");
         }
         if (!health.wrongKey().isEmpty()) {
-            steps.add("run quorate diagnose against " + names(health.wrongKey()) + " (--rpc); if its key is lost, see docs/lost-key.md");
+            steps.add("run quorate diagnose against " + names(health.wrongKey())
+                    + " (--rpc); if its key is lost, see docs/lost-key.md");
         }
         String missing = missing();
         boolean isExplained = !steps.isEmpty() && missing.isEmpty() && !hasQuorum();
         if (finalizes() && !hasQuorum() && !isExplained) {
-            steps.add(
-                    "check " + missing + ", and start any that are down; this node reaches the running ones only indirectly," + " so fix the network unless that is intended");
+            steps.add("check " + missing
+                    + ", and start any that are down; this node reaches the running ones only indirectly,"
+                    + " so fix the network unless that is intended");
         } else if (finalizes() && !missing.isEmpty()) {
-            steps.add("restart " + missing + ", or fix the network, before another validator fails; if a node is running, run quorate" + " diagnose against it (--rpc), and set its --public-addr if it is behind a port mapping");
+            steps.add("restart " + missing
+                    + ", or fix the network, before another validator fails; if a node is running, run quorate"
+                    + " diagnose against it (--rpc), and set its --public-addr if it is behind a port mapping");
         } else if (!finalizes() && !isExplained) {
             steps.add(stallAdvice(missing));
         }
@@ -148,7 +157,9 @@ record Diagnosis(Health health, Validators set) {
         }
         for (var validator : health.flooding()) {
             // An attacker can make an honest validator forward a flood, so the rate alone justifies no ban.
-            steps.add("if the flood continues, notify the operator of " + validator.member().label() + ": its node is faulty, or forwards a flood from its clients or peers");
+            steps.add("if the flood continues, notify the operator of "
+                    + validator.member().label()
+                    + ": its node is faulty, or forwards a flood from its clients or peers");
             for (PeerId peer : validator.peers()) {
                 steps.add("only if it is faulty, and the other connected validators are a quorum: quorate peers ban "
                         + peer);
@@ -178,23 +189,32 @@ record Diagnosis(Health health, Validators set) {
     /** What to do if no block becomes final. */
     private String stallAdvice(String missing) {
         if (health.peers() == 0 && set.validators().size() > 1) {
-            return "start the other validators; if they are running, check that --bootnodes has the address and" + " peer id of one, that it uses the same genesis file, and that no firewall blocks the" + " connection (with --mdns: multicast to UDP port 5353); the log shows failed connection attempts";
+            return "start the other validators; if they are running, check that --bootnodes has the address and"
+                    + " peer id of one, that it uses the same genesis file, and that no firewall blocks the"
+                    + " connection (with --mdns: multicast to UDP port 5353); the log shows failed connection attempts";
         }
         if (!hasQuorum()) {
-            return "start " + missing + ", or fix the network between them and this node: " + (health.quorumPower().units() - health.connectedPower().units()) + " more voting power is needed for a quorum; if machines are lost, see docs/recovery.md";
+            return "start " + missing + ", or fix the network between them and this node: "
+                    + (health.quorumPower().units() - health.connectedPower().units())
+                    + " more voting power is needed for a quorum; if machines are lost, see docs/recovery.md";
         }
         if (hasJustStarted()) {
             return "retry in a few seconds";
         }
         if (health.syncTarget().isPresent()) {
-            return "retry in 15 s: peers report a greater height, but none has sent the block after " + health.finalizedHeight() + " yet. If this persists, connect this node to an archive node";
+            return "retry in 15 s: peers report a greater height, but none has sent the block after "
+                    + health.finalizedHeight() + " yet. If this persists, connect this node to an archive node";
         }
         if (signing().isStarting()) {
-            return "retry in a minute: this node starts signing automatically once a quorum has responded. A" + " validator that forms a quorum alone may first wait 70 s for blocks from other validators," + " if it has no journal or is not the only one in its set";
+            return "retry in a minute: this node starts signing automatically once a quorum has responded. A"
+                    + " validator that forms a quorum alone may first wait 70 s for blocks from other validators,"
+                    + " if it has no journal or is not the only one in its set";
         }
         String silent = silent();
         return "run quorate diagnose against " + (silent.isEmpty() ? "the validators whose votes are missing" : silent)
-                + " (--rpc), and check their logs: a quorum is connected, so one of them has probably just" + " started and is not signing yet, is far behind, is too slow, or has a full or stalled" + " disk, clock skew or another error";
+                + " (--rpc), and check their logs: a quorum is connected, so one of them has probably just"
+                + " started and is not signing yet, is far behind, is too slow, or has a full or stalled"
+                + " disk, clock skew or another error";
     }
 
     List<String> lines() {
@@ -210,8 +230,8 @@ record Diagnosis(Health health, Validators set) {
             return List.of("This node's disk has stalled, so the state of the chain is unknown.");
         }
         if (signing() == NodeSigning.STOPPED) {
-            return List.of(
-                    "This node is stopped at height " + health.finalizedHeight() + ", and its data is served read-only.");
+            return List.of("This node is stopped at height " + health.finalizedHeight()
+                    + ", and its data is served read-only.");
         }
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.
@@ -240,7 +260,8 @@ record Diagnosis(Health health, Validators set) {
             lines.add(hasQuorum() ? "Finality has stalled." : "Finality has stalled on this node.");
             lines.add("reason      " + health.reason().orElse("waiting for " + health.waitingFor()));
         }
-        lines.add("power       " + health.connectedPower() + " of " + health.totalPower() + " connected, quorum " + health.quorumPower());
+        lines.add("power       " + health.connectedPower() + " of " + health.totalPower() + " connected, quorum "
+                + health.quorumPower());
         if (signing() != NodeSigning.SIGNING && !signing().isFault()) {
             lines.add("this node   " + signing().text());
         }
@@ -255,23 +276,27 @@ record Diagnosis(Health health, Validators set) {
                     + validator.leftMillis() / 1_000 + " s");
         }
         for (var validator : health.notVoting()) {
-            lines.add("silent      " + validator.member().label() + " is connected, but has not voted for " + validator.silentMillis() / 1_000 + " s");
+            lines.add("silent      " + validator.member().label() + " is connected, but has not voted for "
+                    + validator.silentMillis() / 1_000 + " s");
         }
         for (var validator : health.flooding()) {
-            lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond() + " signatures per second, far more than the chain needs");
+            lines.add("flooding    " + validator.member().label() + " sends " + validator.signaturesPerSecond()
+                    + " signatures per second, far more than the chain needs");
         }
         for (var validator : health.wrongClocks()) {
-            lines.add("clock       " + validator.member().label() + " is " + offset(validator.aheadMillis()) + " most validators");
+            lines.add("clock       " + validator.member().label() + " is " + offset(validator.aheadMillis())
+                    + " most validators");
         }
         if (hasClockSkew()) {
-            lines.add(
-                    "clock       this machine is " + offset(health.clockAheadMillis()) + " most validators");
+            lines.add("clock       this machine is " + offset(health.clockAheadMillis()) + " most validators");
         }
         // validators.md, Faults: inactivity costs reputation, so inactive validators are listed
         for (var validator : set.validators()) {
             int reputation = validator.stake().reputation().orElse(FULL_REPUTATION);
             if (reputation < FULL_REPUTATION) {
-                lines.add("inactive    " + validator.member().label() + " missed too many proposals in an epoch, and is now elected leader less often (reputation " + reputation * 100 / FULL_REPUTATION + "%)");
+                lines.add("inactive    " + validator.member().label()
+                        + " missed too many proposals in an epoch, and is now elected leader less often (reputation "
+                        + reputation * 100 / FULL_REPUTATION + "%)");
             }
         }
         return lines;

@@ -98,7 +98,8 @@ public final class PeersCommand extends ClientCommand<Peers> {
             terminal.show(
                     result.added()
                             ? "connecting to " + result.id() + " unless it is banned: check with quorate peers"
-                            : "not added: the address is already known or is this node's own, or the limit" + " is reached");
+                            : "not added: the address is already known or is this node's own, or the limit"
+                                    + " is reached");
         }
         return result.added() ? 0 : 1;
     }

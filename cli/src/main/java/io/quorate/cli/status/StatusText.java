@@ -46,7 +46,8 @@ record StatusText(String url, Answers all) {
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
                                 + state.syncTarget().orElseThrow()
                         : ""));
-        lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader " + state.leader().label() + ", waiting for " + state.waitingFor());
+        lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader "
+                + state.leader().label() + ", waiting for " + state.waitingFor());
         if (all.health().reason().isPresent()) {
             lines.add("problem     " + all.health().reason().orElseThrow());
         }
@@ -90,7 +91,9 @@ record StatusText(String url, Answers all) {
 
     private void addValidators(List<String> lines) {
         Validators set = all.validators();
-        lines.add("validators  power " + set.totalPower() + ", quorum " + set.quorumPower() + "; Byzantine faults tolerated: " + toleratedFaults(set) + " of " + set.validators().size());
+        lines.add("validators  power " + set.totalPower() + ", quorum " + set.quorumPower()
+                + "; Byzantine faults tolerated: " + toleratedFaults(set) + " of "
+                + set.validators().size());
         set.validators()
                 .forEach(each -> lines.add(String.format(
                         Locale.ROOT, "  %-10s power %-6s %s", each.member().label(), each.power(), activity(each))));
@@ -98,15 +101,18 @@ record StatusText(String url, Answers all) {
 
     /** The worst case, in which the validators with the most voting power are the Byzantine ones. */
     private static int toleratedFaults(Validators set) {
-long[] powers = set.validators().stream().mapToLong(each -> each.power().units()).sorted().toArray();
-long remaining = set.toleratedPower().units();
-int faults = 0;
-for (int i = powers.length - 1; i >= 0 && powers[i] <= remaining; i--) {
-remaining -= powers[i];
-faults++;
-}
-return faults;
-}
+        long[] powers = set.validators().stream()
+                .mapToLong(each -> each.power().units())
+                .sorted()
+                .toArray();
+        long remaining = set.toleratedPower().units();
+        int faults = 0;
+        for (int i = powers.length - 1; i >= 0 && powers[i] <= remaining; i--) {
+            remaining -= powers[i];
+            faults++;
+        }
+        return faults;
+    }
 
     private boolean is(Progress progress) {
         return all.health().progress().equals(progress.name());
@@ -135,7 +141,8 @@ return faults;
         }
         return validator
                 .lastVote()
-                .map(vote -> "last vote: " + vote.kind().verb() + " in view " + vote.view() + ", " + seconds(vote.agoMillis()) + " ago")
+                .map(vote -> "last vote: " + vote.kind().verb() + " in view " + vote.view() + ", "
+                        + seconds(vote.agoMillis()) + " ago")
                 .orElse("connected, no vote received in this epoch yet");
     }
 

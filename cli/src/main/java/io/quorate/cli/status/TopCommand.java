@@ -30,7 +30,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "top",
         header = "Watch a node: block rate, current view, and each validator's last vote.",
-        description = {"Redraws every second until Ctrl-C. If the output is not a terminal, prints once and exits.", ""},
+        description = {"Redraws every second until Ctrl-C. If the output is not a terminal, prints once and exits.", ""
+        },
         footer = {"", "Example:", "  quorate top --rpc http://127.0.0.1:9945"})
 public final class TopCommand implements Callable<Integer> {
     private static final int REDRAW_SECONDS = 1;
@@ -112,7 +113,8 @@ public final class TopCommand implements Callable<Integer> {
                         ? ", catching up to " + state.syncTarget().orElseThrow()
                         : "")
                 + ", " + state.pendingTransactions() + " pending transactions");
-        lines.add("epoch " + state.epoch() + ", view " + state.view() + ", leader " + state.leader().label() + ", waiting for " + state.waitingFor());
+        lines.add("epoch " + state.epoch() + ", view " + state.view() + ", leader "
+                + state.leader().label() + ", waiting for " + state.waitingFor());
         lines.add("");
         lines.add(line("validator", "power", "last vote", "connected", "height", "received", "sent"));
         Map<PeerId, Peer> others = new LinkedHashMap<>();

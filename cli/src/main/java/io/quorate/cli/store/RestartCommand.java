@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
         name = "restart",
         header = "Restart a chain that has permanently lost its quorum.",
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "%nCreates a new chain with a different validator set from the last final state of the" + " old one. This is a last resort: read docs/chain-restart.md first.%n",
+        description = "%nCreates a new chain with a different validator set from the last final state of the"
+                + " old one. This is a last resort: read docs/chain-restart.md first.%n",
         footer = {"", "Examples:", RestartCommand.PLAN, RestartCommand.APPLY})
 public record RestartCommand(Terminal terminal) {
     static final String PLAN =
@@ -130,7 +130,8 @@ public record RestartCommand(Terminal terminal) {
         }
         return found.stream()
                 .findFirst()
-                .orElseThrow(() -> OperatorException.usage("--keep " + name + ": unknown or jailed validator; " + Nearest.hint(
+                .orElseThrow(() -> OperatorException.usage("--keep " + name + ": unknown or jailed validator; "
+                        + Nearest.hint(
                                 name, old.stream().map(Genesis.Member::name).toList())));
     }
 
@@ -163,8 +164,8 @@ public record RestartCommand(Terminal terminal) {
         try (BasePath target = BasePath.lock(path)) {
             if (!StoreRestorer.isPossible(target)) {
                 throw OperatorException.failure(
-                        path
-                                + " already contains blocks: start the node if they belong to the new" + " chain, or choose another --base-path");
+                        path + " already contains blocks: start the node if they belong to the new"
+                                + " chain, or choose another --base-path");
             }
             FileSigningJournal.verify(target, genesis.chain()); // the node would refuse that of the old chain
             Path scratch = target.root().resolve("restarting");

@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "A node takes snapshots automatically, in snapshots/ under its base path. Export one to" + " start another node from it.",
+            "A node takes snapshots automatically, in snapshots/ under its base path. Export one to"
+                    + " start another node from it.",
             ""
         },
         footer = {
@@ -87,7 +88,10 @@ public record SnapshotCommand(Terminal terminal) {
             @Mixin BasePathOption base,
             @Mixin ChainOption chain,
             @Mixin TrustedOption trusted,
-            @Option(names = "--height", paramLabel = "N", description = "Export the snapshot at this height: see quorate snapshot list.")
+            @Option(
+                            names = "--height",
+                            paramLabel = "N",
+                            description = "Export the snapshot at this height: see quorate snapshot list.")
                     Optional<Long> height,
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path file) {
@@ -129,7 +133,8 @@ public record SnapshotCommand(Terminal terminal) {
                 .filter(snapshot -> snapshot.endsWith(Long.toString(height)))
                 .findFirst()
                 .map(BasePath::openReadOnly)
-                .orElseThrow(() -> OperatorException.failure("no snapshot at height " + height + ": see quorate snapshot list --base-path " + path));
+                .orElseThrow(() -> OperatorException.failure(
+                        "no snapshot at height " + height + ": see quorate snapshot list --base-path " + path));
     }
 
     /** The base path itself, or its newest snapshot if a node uses it. */
@@ -161,7 +166,9 @@ public record SnapshotCommand(Terminal terminal) {
                     Path file) {
         SnapshotVerifier verifier = trust.verifier(chain.genesis());
         BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, base.path());
-        terminal.print(base.path() + " was initialized with the state of block " + header.height() + " (" + header.id() + "), verified " + TrustedOption.from(verifier.start()) + "; start a node there to sync the later blocks");
+        terminal.print(base.path() + " was initialized with the state of block " + header.height() + " (" + header.id()
+                + "), verified " + TrustedOption.from(verifier.start())
+                + "; start a node there to sync the later blocks");
         TrustedOption.note(verifier.start(), terminal);
         return 0;
     }
@@ -183,7 +190,8 @@ public record SnapshotCommand(Terminal terminal) {
                 FileErrors.explain("cannot create a temporary directory", () -> Files.createTempDirectory("quorate-"));
         try {
             BlockHeader header = restore(file, modules.load(verifier.genesis()), verifier, temporary);
-            terminal.print("valid: the complete state of block " + header.height() + " (" + header.id() + ") of chain " + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
+            terminal.print("valid: the complete state of block " + header.height() + " (" + header.id() + ") of chain "
+                    + genesis.name() + ", verified " + TrustedOption.from(verifier.start()));
             TrustedOption.note(verifier.start(), terminal);
             return 0;
         } finally {

@@ -22,8 +22,8 @@ final class SnapshotTrustOptions {
     @Option(
             names = "--old-base-path",
             paramLabel = "DIR",
-            description =
-                    "Base path of your own stopped node, opened read-only. The snapshot must descend" + " from its last final block, or from --trusted if that is later.")
+            description = "Base path of your own stopped node, opened read-only. The snapshot must descend"
+                    + " from its last final block, or from --trusted if that is later.")
     private Optional<Path> own = Optional.empty();
 
     @Mixin

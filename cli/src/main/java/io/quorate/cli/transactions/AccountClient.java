@@ -91,7 +91,9 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
         }
         Outcome.Proven proven = proven(verifier.get(), topic);
         if (done.height().isAfter(proven.under().height())) {
-            throw OperatorException.failure("the transaction is final in block " + done.height() + ", but the node proves the decision " + Quoted.of(topic) + " only as of block " + proven.under().height());
+            throw OperatorException.failure("the transaction is final in block " + done.height()
+                    + ", but the node proves the decision " + Quoted.of(topic) + " only as of block "
+                    + proven.under().height());
         }
         Decision decision = SecretBallot.decision(topic, proven.claim());
         BlockHeader block = proven.under();
@@ -116,8 +118,8 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                     .flatMap(all -> Done.read(all.get(0)))
                     .filter(kind::isInstance)
                     .map(kind::cast)
-                    .orElseThrow(() -> OperatorException.failure(
-                            "the reported result of transaction " + id + " does not match the operation that was sent"));
+                    .orElseThrow(() -> OperatorException.failure("the reported result of transaction " + id
+                            + " does not match the operation that was sent"));
         }
 
         /** Decodes a result; empty if this version does not know its type. */
@@ -195,7 +197,8 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
             return trust.prove(node, new About.OfTransaction(transaction.id()), "transaction " + transaction.id());
         } catch (RpcErrorException e) {
             throw inDoubt(
-                    "the node reports the transaction as final, but returned no receipt (" + RpcClient.describe(e) + ")",
+                    "the node reports the transaction as final, but returned no receipt (" + RpcClient.describe(e)
+                            + ")",
                     transaction,
                     e);
         } catch (IOException e) {
@@ -204,8 +207,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     private static OperatorException inDoubt(String problem, Transaction transaction, Exception cause) {
-        return OperatorException.failure(
-                problem + "; before retrying, check " + statusCommand(transaction), cause);
+        return OperatorException.failure(problem + "; before retrying, check " + statusCommand(transaction), cause);
     }
 
     private static String statusCommand(Transaction transaction) {
@@ -218,7 +220,9 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
         boolean needsGrant = code.equals(StakingFailures.NOT_A_VALIDATOR.code())
                 && operations.stream().allMatch(StakingOperation.Join.class::isInstance);
         return needsGrant
-                ? "; join once a quorum of the validators has signed its grant. List the signatures with:" + " quorate validator grant --account " + sender.address().toHex() + " --stake N"
+                ? "; join once a quorum of the validators has signed its grant. List the signatures with:"
+                        + " quorate validator grant --account "
+                        + sender.address().toHex() + " --stake N"
                 : "";
     }
 

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "call",
         header = "Call a module, and wait until the call is final.",
-        description =
-                "%nSigned by the node's account, or locally with --key. No jar is needed. With --key," + " also pass --chain: otherwise the node is trusted to describe the module's messages.%n",
+        description = "%nSigned by the node's account, or locally with --key. No jar is needed. With --key,"
+                + " also pass --chain: otherwise the node is trusted to describe the module's messages.%n",
         sortOptions = false,
         footer = {
             "",

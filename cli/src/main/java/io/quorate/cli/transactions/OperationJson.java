@@ -99,7 +99,8 @@ public final class OperationJson {
         }
         Optional<Electorate> grouped = groups();
         if (grouped.isPresent() && (listed.isPresent() || total.isPresent())) {
-            throw new IllegalArgumentException("\"groups\" cannot be combined with \"instances\" or \"totalInstances\"");
+            throw new IllegalArgumentException(
+                    "\"groups\" cannot be combined with \"instances\" or \"totalInstances\"");
         }
         Electorate electorate = grouped.orElseGet(() -> listed.isPresent()
                 ? new Electorate.Listed(texts("instances", listed.get()))
@@ -147,15 +148,13 @@ public final class OperationJson {
 
     private Optional<Integer> integer(String name) {
         return optional(name)
-                .map(value ->
-                        required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToInt()))
+                .map(value -> required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToInt()))
                 .map(JsonNode::intValue);
     }
 
     private Optional<Long> number(String name) {
         return optional(name)
-                .map(value ->
-                        required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToLong()))
+                .map(value -> required(name, "an integer", value, value.isIntegralNumber() && value.canConvertToLong()))
                 .map(JsonNode::longValue);
     }
 

@@ -75,7 +75,8 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
             return Decision.fromBytes(record);
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(
-                    "the decision " + Quoted.of(topic) + " has a format that this version does not support: update quorate",
+                    "the decision " + Quoted.of(topic)
+                            + " has a format that this version does not support: update quorate",
                     e);
         }
     }

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "send",
         header = "Sign operations with your own key, and send them as one transaction.",
         description = {
-            "%nThe operations are applied atomically. The input is a JSON object or an array of objects," + " each with an \"operation\":",
+            "%nThe operations are applied atomically. The input is a JSON object or an array of objects,"
+                    + " each with an \"operation\":",
             "registerInstance, openDecision, castVote, commitBallot, revealBallot, putValue, deleteValue, pruneDecision;",
             "the other members are the parameters of the corresponding RPC method (docs/ledger.md).%n"
         },

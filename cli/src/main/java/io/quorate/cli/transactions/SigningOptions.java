@@ -29,13 +29,15 @@ public final class SigningOptions {
     @Option(
             names = "--passphrase-file",
             paramLabel = "FILE",
-            description = "File with the passphrase of --key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
+            description =
+                    "File with the passphrase of --key on its first line. Default: QUORATE_PASSPHRASE, or a prompt.")
     private Optional<Path> passphraseFile = Optional.empty();
 
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "With --key: sign for this chain, and verify the transaction's receipt. Otherwise the node" + " is trusted for both.")
+            description = "With --key: sign for this chain, and verify the transaction's receipt. Otherwise the node"
+                    + " is trusted for both.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin

@@ -59,11 +59,7 @@ public final class GrantCommand implements Callable<Integer> {
             description = "The recipient: the accountPublicKey of quorate key inspect.")
     private String account = "";
 
-    @Option(
-            names = "--stake",
-            required = true,
-            paramLabel = "N",
-            description = "Amount to add to the account's stake.")
+    @Option(names = "--stake", required = true, paramLabel = "N", description = "Amount to add to the account's stake.")
     private long stake;
 
     @Option(
@@ -147,7 +143,8 @@ public final class GrantCommand implements Callable<Integer> {
                     + " quorate validator join --name NAME --base-path DIR --passphrase-file FILE");
             return;
         }
-        terminal.show("a grant of " + stake + " to account " + account + " is pending: signed by voting power " + state.power() + ", quorum " + state.quorumPower());
+        terminal.show("a grant of " + stake + " to account " + account + " is pending: signed by voting power "
+                + state.power() + ", quorum " + state.quorumPower());
         terminal.show("signed:   " + names(state.signed()));
         terminal.show("missing:  " + names(state.missing()));
         terminal.show("The remaining operators must run the same command until a quorum has signed:");

@@ -125,7 +125,8 @@ public final class ValidatorCommand {
 
     @Command(
             name = "leave",
-            header = "Request to leave the validator set. Keep the node running until the next epoch is" + " finalizing blocks.",
+            header = "Request to leave the validator set. Keep the node running until the next epoch is"
+                    + " finalizing blocks.",
             footer = {"", "Example:", "  quorate validator leave --base-path /var/lib/quorate"})
     int leave(@Mixin ClientOptions node, @Mixin AccountOptions keys, @Mixin SchemeOption scheme)
             throws InterruptedException {
@@ -183,6 +184,8 @@ public final class ValidatorCommand {
             return "is ending";
         }
         return "ends in about "
-                + (left.compareTo(SHOW_SECONDS_BELOW) < 0 ? left.toSeconds() + " s" : (left.toSeconds() + 30) / 60 + " min");
+                + (left.compareTo(SHOW_SECONDS_BELOW) < 0
+                        ? left.toSeconds() + " s"
+                        : (left.toSeconds() + 30) / 60 + " min");
     }
 }

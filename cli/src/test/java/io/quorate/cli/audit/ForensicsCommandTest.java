@@ -388,9 +388,7 @@ class ForensicsCommandTest {
         CommandResult commandResult = examine(Map.of("consensus.certificates", certificates));
 
         assertThat(commandResult.status()).as(commandResult.toString()).isEqualTo(1);
-        assertThat(commandResult.err())
-                .contains("omit this node")
-                .hasLineCount(1);
+        assertThat(commandResult.err()).contains("omit this node").hasLineCount(1);
     }
 
     @Test
@@ -436,9 +434,7 @@ class ForensicsCommandTest {
                 "consensus.certificates",
                 () -> certificatesJson(contradicting.get(0), contradicting.get(1))));
 
-        assertThat(commandResult.out())
-                .contains("No conflicting votes")
-                .doesNotContain("Misbehaviour");
+        assertThat(commandResult.out()).contains("No conflicting votes").doesNotContain("Misbehaviour");
         assertThat(commandResult.status()).isZero();
     }
 

@@ -124,7 +124,8 @@ class TestnetTest {
         assertThat(run("--validators", "0").err()).isEqualTo("quorate: --validators: must be between 1 and 100\n");
         assertThat(run("--validators", "2", "--hosts", "a").err())
                 .isEqualTo("quorate: --hosts lists 1 hosts for 2 validators: specify one per validator\n");
-        assertThat(run("--validators", "1", "--hosts", "a/b").err()).startsWith("quorate: --hosts: a/b is not a valid host");
+        assertThat(run("--validators", "1", "--hosts", "a/b").err())
+                .startsWith("quorate: --hosts: a/b is not a valid host");
         Files.createDirectory(net());
         CommandResult commandResult = run("--validators", "1");
         assertThat(commandResult.status()).isEqualTo(2);

@@ -206,7 +206,9 @@ class ProtectionTest {
         CommandResult commandResult = run("import", directory.resolve("tto"), "local", "--in");
 
         assertThat(commandResult.status()).isEqualTo(1);
-        assertThat(commandResult.err()).contains("does not exist: check --base-path").contains("tto");
+        assertThat(commandResult.err())
+                .contains("does not exist: check --base-path")
+                .contains("tto");
         assertThat(directory.resolve("tto")).doesNotExist();
     }
 

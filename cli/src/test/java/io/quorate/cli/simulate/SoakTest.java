@@ -69,7 +69,8 @@ class SoakTest {
                                 outcome(good, scenario, scenario.faults().contains(culprit))))
                 .isEqualTo(1);
 
-        Scenario again = parsed(line("minimized: quorate simulate ").substring("minimized: quorate simulate ".length()));
+        Scenario again =
+                parsed(line("minimized: quorate simulate ").substring("minimized: quorate simulate ".length()));
         assertThat(again.faults())
                 .containsExactly(RandomMix.of(seed, VIEWS).faults().get(0));
         assertThat(again.views()).isEqualTo(1);

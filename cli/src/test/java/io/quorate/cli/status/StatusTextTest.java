@@ -54,12 +54,24 @@ class StatusTextTest {
                         "  charlie    power 100    connected, but has not voted for 812 s");
 
         health.putArray("wrongKey").add(member(1, "bob"));
-        assertThat(lines())
-                .contains("  bob        power 100    running with a key other than the one on chain");
+        assertThat(lines()).contains("  bob        power 100    running with a key other than the one on chain");
     }
 
     @Test
-    void aPeerThatIsCutOffShowsWhenItWasHeard() {
+    void toleratedFaultsAssumeThatTheLargestValidatorsAreByzantine() {
+        validators.add(member(0, "alice").put("power", 10));
+        List.of(1, 2, 3)
+                .forEach(index -> validators.add(member(index, "v" + index).put("power", 100)));
+        all.withObject("validators").put("toleratedPower", 103);
+        assertThat(lines()).anyMatch(line -> line.endsWith("Byzantine faults tolerated: 1 of 4"));
+
+        validators.remove(3);
+        all.withObject("validators").put("toleratedPower", 69);
+        assertThat(lines()).anyMatch(line -> line.endsWith("Byzantine faults tolerated: 0 of 3"));
+    }
+
+    @Test
+    void aPartitionedPeerShowsWhenItWasLastSeen() {
         all.putObject("network")
                 .putArray("peers")
                 .add(Json.object()
@@ -94,6 +106,6 @@ class StatusTextTest {
         health.put("progress", progress).putArray("notConnected").add(member(1, "bob"));
         validators.add(member(1, "bob"));
 
-        assertThat(String.join("\n", lines())).contains("status unknown").doesNotContain("votes:", "not connected");
+        assertThat(String.join("\n", lines())).contains("status unknown").doesNotContain("last vote:", "not connected");
     }
 }

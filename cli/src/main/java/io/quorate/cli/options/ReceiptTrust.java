@@ -19,7 +19,11 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
         return node.receipt(about, trusted.map(Pin::height));
     }
 
-    /** @throws OperatorException if the receipt is refused */
+    /**
+     * Verifies a receipt.
+     *
+     * @throws OperatorException if the receipt is refused
+     */
     public Outcome.Proven verify(Receipt receipt, String what) {
         Outcome outcome = new OfflineVerifier(genesis).verify(receipt, trusted);
         if (outcome instanceof Outcome.Refused refused) {

@@ -33,7 +33,11 @@ public final class TrustedOption {
         return chain.map(name -> new ReceiptTrust(Chains.load(name), pin()));
     }
 
-    /** @throws OperatorException unless the store of a base path has the block */
+    /**
+     * Checks a store against the trusted block.
+     *
+     * @throws OperatorException unless the store of a base path has the block
+     */
     public static void requireIn(BlockStore store, Path path, Pin pin) {
         Height head = store.head().map(last -> last.block().height()).orElse(Height.ZERO);
         BlockHeader own = store.header(pin.height())

@@ -41,7 +41,7 @@ final class CostTable {
 
     /** The table as text: the kinds in the given order first, then all others. A dash means not measured. */
     String text(List<String> order) {
-        StringBuilder out = new StringBuilder(String.format(Locale.ROOT, ROW, "kind", "us/op", "of it tree", "share"));
+        StringBuilder out = new StringBuilder(String.format(Locale.ROOT, ROW, "kind", "us/op", "tree us/op", "share"));
         order.forEach(kind -> append(out, kind));
         costs.keySet().stream().filter(kind -> !order.contains(kind)).forEach(kind -> append(out, kind));
         return out.toString();

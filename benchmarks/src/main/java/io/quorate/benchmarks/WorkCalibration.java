@@ -70,8 +70,8 @@ public final class WorkCalibration {
     private void values() {
         prepare(VALUES, 250, i -> put("k" + i, 8));
         prepare(1, 1, i -> put("long", KvOperation.MAX_VALUE_BYTES));
-        measure("new values, one a transaction", 1, i -> put("n" + i, 8));
-        measure("new values, 250 a transaction", 250, i -> put("n" + i, 8));
+        measure("new values, one per transaction", 1, i -> put("n" + i, 8));
+        measure("new values, 250 per transaction", 250, i -> put("n" + i, 8));
         measure("failing reads of 32 KiB", 1, i -> new DeleteValue("long", Optional.of(Bytes.ofText("x"))));
     }
 

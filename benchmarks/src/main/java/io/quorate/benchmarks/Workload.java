@@ -44,7 +44,7 @@ public enum Workload {
         @Override
         Operation operation(LedgerState state, int number) {
             return new QuorumOperation.CastVote(
-                    instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.of(MOST));
+                    instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.of(INSTANCES));
         }
     },
     /** Casts votes that are weighted by stake, on decisions whose electorate lists a thousand instances. */
@@ -52,7 +52,7 @@ public enum Workload {
         @Override
         void prepare(LedgerState state) {
             List<String> all =
-                    IntStream.range(0, MOST).mapToObj(Workload::instance).toList();
+                    IntStream.range(0, INSTANCES).mapToObj(Workload::instance).toList();
             DecisionRules rules = new DecisionRules(
                     new Electorate.Listed(all),
                     QuorumKind.SUPERMAJORITY,
@@ -86,7 +86,7 @@ public enum Workload {
         void prepare(LedgerState state) {
             openSecret(state);
             state.run(transactions(state, BLOCK, number -> commit(state, number)));
-            state.advanceTo(COMMITS);
+            state.advanceTo(COMMIT_DEADLINE);
         }
 
         @Override
@@ -279,9 +279,9 @@ public enum Workload {
     static final int VALIDATORS = 300;
 
     private static final int FEW_VALIDATORS = 4;
-    private static final int MOST = Electorate.MAX_SIZE;
+    private static final int INSTANCES = Electorate.MAX_SIZE;
     private static final int VALUES = 10_000;
-    private static final BlockTime COMMITS = new BlockTime(60_000);
+    private static final BlockTime COMMIT_DEADLINE = new BlockTime(60_000);
 
     abstract Operation operation(LedgerState state, int number);
 
@@ -303,7 +303,7 @@ public enum Workload {
     /** Prepares a state with a thousand instances, ten thousand values and whatever else this workload needs. */
     LedgerState state() {
         LedgerState state = genesis();
-        state.run(transactions(state, MOST, number -> new QuorumOperation.RegisterInstance(instance(number))));
+        state.run(transactions(state, INSTANCES, number -> new QuorumOperation.RegisterInstance(instance(number))));
         state.run(transactions(state, VALUES, number -> put("key-" + number)));
         prepare(state);
         return state;
@@ -330,9 +330,9 @@ public enum Workload {
         int majority = 2 * VOTES - 1;
         state.run(IntStream.range(0, decisions * VOTES)
                 .mapToObj(number -> state.transaction(
-                        LedgerState.key(instance(number % MOST)),
+                        LedgerState.key(instance(number % INSTANCES)),
                         new QuorumOperation.CastVote(
-                                instance(number % MOST), closed(number / VOTES), "value", Optional.of(majority))))
+                                instance(number % INSTANCES), closed(number / VOTES), "value", Optional.of(majority))))
                 .toList());
         state.advanceTo(state.time()
                 .plus(Duration.ofMillis(QuorumModule.SCHEMA.settings().getRetentionMillis()))
@@ -341,7 +341,7 @@ public enum Workload {
 
     /** The instance that cast the first vote, which opened the decision. */
     private static String opener(int closed) {
-        return instance(closed * VOTES % MOST);
+        return instance(closed * VOTES % INSTANCES);
     }
 
     private static String closed(int number) {
@@ -350,10 +350,10 @@ public enum Workload {
 
     private static void openSecret(LedgerState state) {
         DecisionRules rules = new DecisionRules(
-                new Electorate.Open(MOST),
+                new Electorate.Open(INSTANCES),
                 QuorumKind.MAJORITY,
                 Weighting.EQUAL,
-                new BallotRule.Secret(COMMITS, COMMITS.plus(Duration.ofHours(1))));
+                new BallotRule.Secret(COMMIT_DEADLINE, COMMIT_DEADLINE.plus(Duration.ofHours(1))));
         state.run(transactions(
                 state, BLOCK / VOTES, number -> new QuorumOperation.OpenDecision("decision-" + number, rules)));
     }

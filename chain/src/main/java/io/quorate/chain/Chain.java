@@ -216,7 +216,7 @@ public final class Chain implements Application {
                         || check(transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
         }
-        if (TransactionWindow.knows(parent, transaction.id())) {
+        if (TransactionWindow.contains(parent, transaction.id())) {
             return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
         }
         return Optional.empty();

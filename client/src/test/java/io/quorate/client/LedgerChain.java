@@ -243,7 +243,7 @@ final class LedgerChain {
                             id,
                             expiry,
                             new Receipt.Entry(LedgerEntries.EXECUTED, "", snapshot.get(key), queries.prove(key)),
-                            ((Absence.Shown) queries.absence(id, expiry)).gaps()),
+                            ((Absence.Proven) queries.absence(id, expiry)).gaps()),
                     Optional.empty());
         }
     }

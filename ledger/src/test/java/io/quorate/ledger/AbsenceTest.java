@@ -51,7 +51,7 @@ class AbsenceTest {
     private void assertProvenAbsent(Transaction never) {
         assertThat(absence(never))
                 .isInstanceOfSatisfying(
-                        Absence.Shown.class,
+                        Absence.Proven.class,
                         proven -> assertThat(isProvenAbsent(never.id(), never.expiry(), proven.gaps()))
                                 .isTrue());
     }
@@ -84,7 +84,7 @@ class AbsenceTest {
         chain.block(never.expiry(), List.of());
         assertThat(absence(never)).as("it may be in the next block").isInstanceOf(Absence.TooEarly.class);
         chain.block(never.expiry().plus(MINUTE), List.of());
-        chain.block(never.expiry().plus(Periods.KEPT), List.of());
+        chain.block(never.expiry().plus(Periods.RETENTION), List.of());
 
         assertProvenAbsent(never);
     }
@@ -126,8 +126,8 @@ class AbsenceTest {
         assertThat(absence(never)).isInstanceOf(Absence.TooEarly.class);
 
         chain.block(chain.time().plus(MINUTE.multipliedBy(minutes)), List.of());
-        assertThat(absence(never)).isInstanceOf(Absence.Shown.class);
-        chain.block(chain.time().plus(Periods.KEPT), List.of());
+        assertThat(absence(never)).isInstanceOf(Absence.Proven.class);
+        chain.block(chain.time().plus(Periods.RETENTION), List.of());
 
         assertProvenAbsent(never);
     }
@@ -193,12 +193,12 @@ class AbsenceTest {
             for (Transaction transaction : executed) {
                 assertThat(absence(transaction))
                         .as("seed %d, block %d", seed, block)
-                        .isNotInstanceOf(Absence.Shown.class);
+                        .isNotInstanceOf(Absence.Proven.class);
             }
             for (Transaction transaction : others) {
-                boolean due = !chain.time().isAfter(transaction.expiry().plus(Periods.KEPT));
+                boolean due = !chain.time().isAfter(transaction.expiry().plus(Periods.RETENTION));
                 Absence absence = absence(transaction);
-                if (absence instanceof Absence.Shown gaps) {
+                if (absence instanceof Absence.Proven gaps) {
                     proven++;
                     assertThat(isProvenAbsent(transaction.id(), transaction.expiry(), gaps.gaps()))
                             .isTrue();

@@ -104,14 +104,14 @@ class ChangeTest {
 
     @Test
     void aJoinIsRefusedWhileTheQueueIsFull() {
-        String[] many = IntStream.rangeClosed(0, (int) ActivationQueue.LIMIT)
+        String[] many = IntStream.rangeClosed(0, (int) ActivationQueue.CAPACITY)
                 .mapToObj(number -> "x" + number)
                 .toArray(String[]::new);
         StakingChain chain = StakingChain.of(StakingChain.allotting(1, many), 10, 10);
-        for (int i = 0; i < ActivationQueue.LIMIT; i++) {
+        for (int i = 0; i < ActivationQueue.CAPACITY; i++) {
             chain.succeed(many[i], StakingChain.join(many[i]));
         }
-        String last = many[(int) ActivationQueue.LIMIT];
+        String last = many[(int) ActivationQueue.CAPACITY];
 
         assertThat(chain.fail(last, StakingChain.join(last))).isEqualTo("LINE_FULL");
 

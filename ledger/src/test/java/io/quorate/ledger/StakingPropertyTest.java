@@ -51,13 +51,14 @@ class StakingPropertyTest {
         long stake = 0;
         for (ValidatorAccount account : accounts().values()) {
             stake += account.stake().units();
-            assertThat(account.place().isPresent())
+            assertThat(account.membershipEntry().isPresent())
                     .as("%s: %s", what, account)
                     .isEqualTo(account.status().isWaiting());
-            account.place()
+            account.membershipEntry()
                     .ifPresent(place -> assertThat(ActivationQueue.at(chain.state(), place))
                             .as("%s: %s", what, account)
-                            .contains(new ActivationQueue.Waiting(account.account(), ActivationQueue.Purpose.PLACE)));
+                            .contains(
+                                    new ActivationQueue.Entry(account.account(), ActivationQueue.Purpose.MEMBERSHIP)));
         }
         assertThat(chain.queries().stakeTotals().stake().units()).as(what).isEqualTo(stake);
         for (Validator validator : chain.set().validators()) {

@@ -53,7 +53,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "Of each row but HOUR and MEMORY. Default: 5; with --short, 1.")
+            description = "Runs of each row except HOUR and MEMORY. Default: 5; with --short, 1.")
     private Optional<Integer> runs = Optional.empty();
 
     @Option(
@@ -128,9 +128,9 @@ public final class ClusterBenchmark implements Callable<Integer> {
             return;
         }
         for (MeasuredCluster cluster : clusters) {
-            System.err.println(cluster + ": warming");
+            System.err.println(cluster + ": warming up");
             cluster.start();
-            // Four Javas on two cores compile for five minutes. Until then the network carries half as much.
+            // Four JVMs on two cores need five minutes of JIT compilation. Until then throughput is halved.
             Duration warmup = Duration.ofSeconds(brief ? 30 : 300);
             var unused = cluster.load(Duration.ZERO, warmup, "--clients", Row.CLIENTS, "--keys", Row.FEW_KEYS);
         }
@@ -140,7 +140,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
         if (keys > 0) {
             String prefix = "large state: ";
             // One network alone leaves the processors idle while it waits for its disk or its next load.
-            atOnce(index -> {
+            inParallel(index -> {
                 fill(clusters.get(index));
                 sink(index, prefix, figures)
                         .add("keys", (double) clusters.get(index).keys());
@@ -181,7 +181,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                 : new Row.Effort(Duration.ofSeconds(10), 7, Duration.ofHours(1));
         if (row == Row.HOUR) {
             // In turns, each build would take an hour, and would share the machine with different work.
-            atOnce(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
+            inParallel(index -> row.measure(clusters.get(index), effort, sink(index, prefix, figures)));
             return;
         }
         int times = row == Row.MEMORY ? 1 : runs.orElse(brief ? 1 : 5);
@@ -206,7 +206,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
     }
 
     /** Measures all clusters at the same time. If one fails, the others still finish. */
-    private void atOnce(Measurement measurement) throws IOException, InterruptedException {
+    private void inParallel(Measurement measurement) throws IOException, InterruptedException {
         List<Callable<Integer>> tasks = IntStream.range(0, clusters.size())
                 .<Callable<Integer>>mapToObj(index -> () -> {
                     measurement.run(index);

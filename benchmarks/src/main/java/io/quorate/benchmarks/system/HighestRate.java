@@ -1,13 +1,13 @@
 package io.quorate.benchmarks.system;
 
-/** Searches the highest rate that a network holds: says which to try next. */
+/** Finds the highest rate that a network sustains, by bisection. */
 final class HighestRate {
-    private static final double CLOSE = 1.08;
+    private static final double TOLERANCE = 1.08;
 
-    /** Factor between attempts until one held and one did not. */
+    /** Factor between attempts until one has succeeded and one has failed. */
     private final double stride;
 
-    private double held;
+    private double sustained;
     private double failed = Double.POSITIVE_INFINITY;
     private double next;
 
@@ -20,22 +20,22 @@ final class HighestRate {
         return next;
     }
 
-    /** Notes whether the network held the last rate. */
-    void tried(boolean holds) {
-        if (holds) {
-            held = next;
+    /** Records whether the network sustained the last rate. */
+    void record(boolean success) {
+        if (success) {
+            sustained = next;
         } else {
             failed = next;
         }
-        if (held == 0) {
+        if (sustained == 0) {
             next = failed / stride;
         } else {
-            next = Double.isInfinite(failed) ? held * stride : Math.sqrt(held * failed);
+            next = Double.isInfinite(failed) ? sustained * stride : Math.sqrt(sustained * failed);
         }
     }
 
-    /** Whether the lowest rate that failed is within eight percent of the highest that held. */
-    boolean isClose() {
-        return failed <= held * CLOSE;
+    /** Whether the lowest rate that failed is within eight percent of the highest that was sustained. */
+    boolean hasConverged() {
+        return failed <= sustained * TOLERANCE;
     }
 }

@@ -8,13 +8,13 @@ import java.time.Duration;
 /**
  * What {@code quorate bench} measured, and what it cost the validators.
  *
- * @param rate transactions a second that became final
+ * @param rate finalized transactions per second
  * @param operations the same in operations
  * @param p50 latency in milliseconds
  * @param p99 latency in milliseconds
  * @param keys new keys in the state
  * @param lost transactions that failed, or were due and never sent
- * @param micros processor time of all validators a final transaction
+ * @param micros CPU time of all validators per finalized transaction
  */
 record Load(double rate, double operations, double p50, double p99, long keys, long lost, double micros) {
     static final Load NONE = new Load(0, 0, 0, 0, 0, 0, Double.NaN);
@@ -30,8 +30,8 @@ record Load(double rate, double operations, double p50, double p99, long keys, l
             throw new IllegalStateException("quorate bench printed no JSON: " + json, e);
         }
         JsonNode transactions = result.path("transactions");
-        long finals = transactions.path("final").asLong();
-        long written = finals * result.at("/load/operations").asLong();
+        long finalized = transactions.path("final").asLong();
+        long written = finalized * result.at("/load/operations").asLong();
         return new Load(
                 result.at("/throughput/transactionsPerSecond").asDouble(),
                 result.at("/throughput/operationsPerSecond").asDouble(),
@@ -43,6 +43,6 @@ record Load(double rate, double operations, double p50, double p99, long keys, l
                                 * result.at("/load/keysPerSender").asLong()),
                 transactions.path("failed").asLong()
                         + transactions.path("unsent").asLong(),
-                cpu.toNanos() / 1e3 / finals);
+                cpu.toNanos() / 1e3 / finalized);
     }
 }

@@ -74,7 +74,7 @@ final class MeasuredCluster implements AutoCloseable {
         MeasuredCluster cluster = new MeasuredCluster(build, generator, chain);
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "benchmark-stop"));
         if (cluster.run(List.of("--version"), ProcessBuilder.Redirect.DISCARD).waitFor() != 0) {
-            throw new IOException(build + " is no source tree that can be built");
+            throw new IOException(build + " is not a source tree that can be built");
         }
         return cluster;
     }
@@ -98,7 +98,7 @@ final class MeasuredCluster implements AutoCloseable {
             start(i);
         }
         for (int i = 0; i < SIZE; i++) {
-            awaitAnswer(i);
+            awaitRpc(i);
         }
     }
 
@@ -143,7 +143,7 @@ final class MeasuredCluster implements AutoCloseable {
         return process;
     }
 
-    void awaitAnswer(int index) throws IOException, InterruptedException {
+    void awaitRpc(int index) throws IOException, InterruptedException {
         await(index, "does not start", () -> height(index) >= 0);
     }
 
@@ -259,7 +259,7 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** Waits up to a minute until the validators take less than a tenth of a core. After a load they compile and compact. */
-    void awaitQuiet() throws InterruptedException {
+    void awaitIdle() throws InterruptedException {
         for (int second = 0; second < 60; second++) {
             Duration before = cpu();
             TimeUnit.SECONDS.sleep(1);
@@ -302,11 +302,11 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** Resident memory of the largest validator. */
     long residentMegabytes() throws IOException {
-        long most = 0;
+        long max = 0;
         for (Process validator : validators) {
-            most = Math.max(most, residentMegabytes(validator.pid()));
+            max = Math.max(max, residentMegabytes(validator.pid()));
         }
-        return most;
+        return max;
     }
 
     static long residentMegabytes(long pid) throws IOException {

@@ -95,11 +95,11 @@ enum Row {
                         .rate());
     }
 
-    /** At a rate that every build should hold. */
+    /** At a rate that every build should sustain. */
     private static void cpu(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
         Load load = cluster.load(WARMUP, effort.step(), "--rate", "1000");
-        sink.add("CPU of all validators a transaction at 1,000/s, us", load.micros());
+        sink.add("CPU of all validators per transaction at 1,000/s, us", load.micros());
     }
 
     private static void transactions(MeasuredCluster cluster, Effort effort, Sink sink)
@@ -112,21 +112,21 @@ enum Row {
                                 .rate(),
                         1.3);
         Load best = Load.NONE;
-        for (int i = 0; i < effort.attempts() && !search.isClose(); i++) {
+        for (int i = 0; i < effort.attempts() && !search.hasConverged(); i++) {
             Load load = cluster.load(WARMUP, effort.step(), "--rate", String.valueOf(Math.round(search.next())));
-            boolean held = load.lost() == 0 && load.p99() < MAX_P99_MILLIS;
-            search.tried(held);
-            best = held ? load : best;
+            boolean sustained = load.lost() == 0 && load.p99() < MAX_P99_MILLIS;
+            search.record(sustained);
+            best = sustained ? load : best;
         }
         cluster.highestRate = best.rate();
         sink.add("transactions/s, p99 under 250 ms", best.rate());
-        sink.add("CPU of all validators a transaction at that rate, us", best.micros());
+        sink.add("CPU of all validators per transaction at that rate, us", best.micros());
     }
 
     private static void operations(MeasuredCluster cluster, Effort effort, Sink sink)
             throws IOException, InterruptedException {
         Load load = cluster.load(WARMUP, effort.step(), "--clients", CLIENTS, "--operations", "16");
-        sink.add("operations/s, 16 a transaction", load.operations());
+        sink.add("operations/s, 16 per transaction", load.operations());
     }
 
     private static void latency(MeasuredCluster cluster, Effort effort, Sink sink)
@@ -140,7 +140,7 @@ enum Row {
         String url = cluster.urls().get(0);
         String name = "benchmark-" + System.nanoTime();
         var unused = cluster.command("register", name, "--rpc", url);
-        cluster.awaitQuiet();
+        cluster.awaitIdle();
         sink.add("quorate status, ms", cluster.command("status", "--rpc", url));
         sink.add(
                 "quorate vote until final, ms",
@@ -187,7 +187,7 @@ enum Row {
         long target = cluster.height(0);
         double live = (target - from) / (double) missed.toSeconds();
         cluster.start(LAST);
-        cluster.awaitAnswer(LAST);
+        cluster.awaitRpc(LAST);
         long behind = target - cluster.height(LAST);
         long start = System.nanoTime();
         cluster.await(LAST, "does not catch up", () -> cluster.height(LAST) >= target);

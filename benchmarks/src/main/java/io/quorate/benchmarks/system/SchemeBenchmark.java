@@ -40,7 +40,7 @@ public final class SchemeBenchmark implements Callable<Integer> {
     @Option(
             names = "--megabits",
             paramLabel = "N",
-            description = "What a validator can send in a second. Default: 1000.")
+            description = "Upload bandwidth of a validator, in Mbit/s. Default: 1000.")
     private long megabits = 1_000;
 
     private SchemeBenchmark() {}

@@ -89,7 +89,7 @@ public final class StateBenchmark implements Runnable {
         try {
             measure(List.of(WARMUP), line -> {}); // lets Java compile it
             PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-            out.println("| keys | us a transaction | CPU us, with background work | disk, MB | resident, MB |");
+            out.println("| keys | us per transaction | CPU us, with background work | disk, MB | resident, MB |");
             out.println("|---|---|---|---|---|");
             measure(sizes, out::println);
             out.println("\n" + machine);

@@ -10,10 +10,10 @@ class HighestRateTest {
         for (double first : new double[] {500, 4_900, 20_000}) {
             HighestRate search = new HighestRate(first, 1.4);
             double best = 0;
-            for (int i = 0; i < 12 && !search.isClose(); i++) {
+            for (int i = 0; i < 12 && !search.hasConverged(); i++) {
                 boolean holds = search.next() <= 5_000;
                 best = holds ? search.next() : best;
-                search.tried(holds);
+                search.record(holds);
             }
             assertThat(best).isBetween(5_000 / 1.08, 5_000.0);
         }
@@ -22,10 +22,10 @@ class HighestRateTest {
     @Test
     void goesOnDownwardsWhileNoRateHolds() {
         HighestRate search = new HighestRate(1_400, 1.4);
-        search.tried(false);
-        search.tried(false);
+        search.record(false);
+        search.record(false);
 
         assertThat(search.next()).isBetween(713.0, 715.0);
-        assertThat(search.isClose()).isFalse();
+        assertThat(search.hasConverged()).isFalse();
     }
 }

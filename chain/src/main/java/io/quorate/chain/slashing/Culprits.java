@@ -15,13 +15,13 @@ public record Culprits(List<ValidatorIndex> members) {
     }
 
     /** The accused validators that have not been punished yet. */
-    public List<ValidatorIndex> newcomers(List<ValidatorIndex> accused) {
+    public List<ValidatorIndex> unslashed(List<ValidatorIndex> accused) {
         return accused.stream().filter(each -> !members.contains(each)).toList();
     }
 
-    public Culprits with(List<ValidatorIndex> newcomers) {
+    public Culprits with(List<ValidatorIndex> unslashed) {
         List<ValidatorIndex> more = new ArrayList<>(members);
-        more.addAll(newcomers);
+        more.addAll(unslashed);
         return new Culprits(more);
     }
 

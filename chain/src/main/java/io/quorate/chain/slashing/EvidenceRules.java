@@ -88,9 +88,9 @@ public final class EvidenceRules {
         List<ValidatorIndex> accused = evidence.accused();
         return switch (evidence.misbehaviour()) {
             case EQUIVOCATION ->
-                SlashRecords.equivocators(state, epoch).newcomers(accused).isEmpty();
+                SlashRecords.equivocators(state, epoch).unslashed(accused).isEmpty();
             case COLLUSION ->
-                SlashRecords.colluders(state, epoch).newcomers(accused).isEmpty();
+                SlashRecords.colluders(state, epoch).unslashed(accused).isEmpty();
             case INVALID_PROPOSAL ->
                 SlashRecords.isPunished(state, evidence.round(), accused.get(0))
                         // Without stake there is nothing to slash, and records of such faults would only fill the
@@ -138,10 +138,10 @@ public final class EvidenceRules {
                 }
                 case COLLUSION -> {
                     // validators.md, Faults: all of the stake, whatever was punished before
-                    List<ValidatorIndex> newcomers =
-                            SlashRecords.colluders(context.state(), epoch).newcomers(accused);
-                    SlashRecords.addColluders(context.state(), epoch, newcomers);
-                    newcomers.forEach(each -> slash(each, Reason.COLLUSION, ALL));
+                    List<ValidatorIndex> unslashed =
+                            SlashRecords.colluders(context.state(), epoch).unslashed(accused);
+                    SlashRecords.addColluders(context.state(), epoch, unslashed);
+                    unslashed.forEach(each -> slash(each, Reason.COLLUSION, ALL));
                 }
             }
             return new Slashed(slashes);
@@ -160,11 +160,11 @@ public final class EvidenceRules {
             long penalty =
                     amount.min(BigInteger.valueOf(account.stake().units())).longValueExact();
             VotingPower left = new VotingPower(account.stake().units() - penalty);
-            boolean forGood = evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL;
+            boolean permanent = evidence.misbehaviour() != Misbehaviour.INVALID_PROPOSAL;
             // A jailing cancels a pending join, leave or unjail.
-            account.place().ifPresent(place -> ActivationQueue.leave(context.state(), place));
+            account.membershipEntry().ifPresent(position -> ActivationQueue.remove(context.state(), position));
             ValidatorAccount jailed =
-                    account.with(left).jailedIn(context.block().epoch(), forGood);
+                    account.with(left).jailedIn(context.block().epoch(), permanent);
             jailed.store(context.state());
             StakeTotals.add(context.state(), -penalty);
             Slash slash = new Slash(

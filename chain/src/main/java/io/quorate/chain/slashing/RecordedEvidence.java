@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the evidence on which the penalties on the chain rest. */
+/** Finds the evidence behind the penalties on the chain. */
 public final class RecordedEvidence {
     private RecordedEvidence() {}
 

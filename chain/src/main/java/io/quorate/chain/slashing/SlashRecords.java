@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Stores all penalties in order, and which faults were already punished. */
 public final class SlashRecords {
     private static final StateKey COUNT = Space.SLASH.key();
-    private static final byte[] YES = {1};
+    private static final byte[] PRESENT = {1};
 
     private SlashRecords() {}
 
@@ -39,7 +39,7 @@ public final class SlashRecords {
     }
 
     public static void punish(Overlay overlay, Round round, ValidatorIndex validator) {
-        overlay.put(proposalKey(round, validator), YES);
+        overlay.put(proposalKey(round, validator), PRESENT);
     }
 
     /** The validators punished for equivocation in an epoch, including those punished for collusion. */
@@ -51,14 +51,14 @@ public final class SlashRecords {
         return culprits(state, Space.COLLUDERS, epoch);
     }
 
-    public static void addEquivocators(Overlay overlay, Epoch epoch, List<ValidatorIndex> newcomers) {
-        add(overlay, Space.EQUIVOCATORS, epoch, newcomers);
+    public static void addEquivocators(Overlay overlay, Epoch epoch, List<ValidatorIndex> offenders) {
+        add(overlay, Space.EQUIVOCATORS, epoch, offenders);
     }
 
     /** Records validators as punished for collusion, and thereby for equivocation, in an epoch. */
-    public static void addColluders(Overlay overlay, Epoch epoch, List<ValidatorIndex> newcomers) {
-        add(overlay, Space.COLLUDERS, epoch, newcomers);
-        add(overlay, Space.EQUIVOCATORS, epoch, equivocators(overlay, epoch).newcomers(newcomers));
+    public static void addColluders(Overlay overlay, Epoch epoch, List<ValidatorIndex> offenders) {
+        add(overlay, Space.COLLUDERS, epoch, offenders);
+        add(overlay, Space.EQUIVOCATORS, epoch, equivocators(overlay, epoch).unslashed(offenders));
     }
 
     /** Removes both records of an epoch that is older than the evidence window. */
@@ -73,10 +73,10 @@ public final class SlashRecords {
                 .orElse(Culprits.NONE);
     }
 
-    private static void add(Overlay overlay, Space fault, Epoch epoch, List<ValidatorIndex> newcomers) {
+    private static void add(Overlay overlay, Space fault, Epoch epoch, List<ValidatorIndex> offenders) {
         overlay.put(
                 fault.numbered(epoch.number()),
-                culprits(overlay, fault, epoch).with(newcomers).toBytes());
+                culprits(overlay, fault, epoch).with(offenders).toBytes());
     }
 
     private static StateKey keyOf(long number) {

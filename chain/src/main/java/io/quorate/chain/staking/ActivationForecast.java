@@ -32,8 +32,8 @@ public final class ActivationForecast {
         }
         TreeMap<Long, PublicKey> waiting = new TreeMap<>();
         for (long number = queue.first(); number < queue.next(); number++) {
-            long place = number;
-            ActivationQueue.at(state, number).ifPresent(entry -> waiting.put(place, entry.account()));
+            long position = number;
+            ActivationQueue.at(state, number).ifPresent(entry -> waiting.put(position, entry.account()));
         }
         TreeMap<PublicKey, Epoch> begins = new TreeMap<>();
         Overlay future = new Overlay(state);

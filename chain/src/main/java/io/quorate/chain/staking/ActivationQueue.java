@@ -18,20 +18,20 @@ import java.util.Optional;
  */
 public record ActivationQueue(long first, long next) {
     /** Length from which on requests to enter the set are refused. */
-    public static final long LIMIT = 4_096;
+    public static final long CAPACITY = 4_096;
 
     private static final StateKey BOUNDS = Space.ACTIVATION_BOUNDS.key();
 
     /** The kind of change that an entry waits for. */
     public enum Purpose {
         /** To enter or leave the set. The account's status says which. */
-        PLACE,
+        MEMBERSHIP,
         /** To update the power in the set to the stake. */
         POWER
     }
 
     /** An entry of the queue. */
-    public record Waiting(PublicKey account, Purpose purpose) {}
+    public record Entry(PublicKey account, Purpose purpose) {}
 
     public static ActivationQueue of(ReadableState state) {
         return state.get(BOUNDS)
@@ -42,11 +42,11 @@ public record ActivationQueue(long first, long next) {
 
     /** Whether further requests to enter the set are refused. */
     public boolean isFull() {
-        return next - first >= LIMIT;
+        return next - first >= CAPACITY;
     }
 
     /** Appends an entry and returns its number. */
-    public static long join(Overlay overlay, PublicKey account, Purpose purpose) {
+    public static long enqueue(Overlay overlay, PublicKey account, Purpose purpose) {
         ActivationQueue queue = of(overlay);
         overlay.put(
                 keyOf(queue.next),
@@ -55,19 +55,19 @@ public record ActivationQueue(long first, long next) {
         return queue.next;
     }
 
-    public static Optional<Waiting> at(ReadableState state, long number) {
+    public static Optional<Entry> at(ReadableState state, long number) {
         return state.get(keyOf(number)).map(RecordReader::new).map(in -> {
-            Purpose purpose = in.flag() ? Purpose.POWER : Purpose.PLACE;
-            return new Waiting(in.key(), purpose);
+            Purpose purpose = in.flag() ? Purpose.POWER : Purpose.MEMBERSHIP;
+            return new Entry(in.key(), purpose);
         });
     }
 
-    public static void leave(Overlay overlay, long number) {
+    public static void remove(Overlay overlay, long number) {
         overlay.delete(keyOf(number));
     }
 
     /** Advances the start of the queue past removed entries. */
-    public static void close(Overlay overlay) {
+    public static void compact(Overlay overlay) {
         ActivationQueue queue = of(overlay);
         long first = queue.first;
         while (first < queue.next && overlay.get(keyOf(first)).isEmpty()) {

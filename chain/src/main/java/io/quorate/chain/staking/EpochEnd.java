@@ -47,18 +47,18 @@ public final class EpochEnd {
     private final Staking staking;
     private final List<Event> events;
     /** The next set under construction: the validators that stay, in their current order, then those that join. */
-    private final List<Seat> seats = new ArrayList<>();
+    private final List<Member> members = new ArrayList<>();
 
     private long blocks;
     private int joined;
     private int left;
 
     /** A validator of the next set. The account equals the stored one. */
-    private static final class Seat {
+    private static final class Member {
         private ValidatorAccount account;
         private long power;
 
-        Seat(ValidatorAccount account, long power) {
+        Member(ValidatorAccount account, long power) {
             this.account = account;
             this.power = power;
         }
@@ -73,11 +73,11 @@ public final class EpochEnd {
 
     /** Returns the next validator set. */
     public ValidatorSet run() {
-        seatCurrentValidators();
+        addCurrentValidators();
         // validators.md, Change: jailings come first and all at once
-        Optional<Seat> kept = jail();
+        Optional<Member> kept = jail();
         processQueue();
-        kept.ifPresent(this::settle);
+        kept.ifPresent(this::removeIfReplaced);
         ValidatorSet next = next();
         PastSets.next(state, block.time(), next);
         reportEnd(next);
@@ -85,7 +85,7 @@ public final class EpochEnd {
     }
 
     /** Starts with all validators of the current set and updates their scores. */
-    private void seatCurrentValidators() {
+    private void addCurrentValidators() {
         ValidatorSet set = block.validators();
         BigInteger totalWeight = BigInteger.ZERO;
         for (ValidatorIndex index : set.indexes()) {
@@ -97,41 +97,42 @@ public final class EpochEnd {
             ValidatorAccount account = ConsensusKeys.validator(state, validator.key());
             long due = ValidatorScore.due(blocks, validator.leaderWeight(), totalWeight);
             ValidatorScore score = account.score().after(Production.of(state, block.epoch(), index), due, staking);
-            seats.add(new Seat(store(account.with(score)), validator.power().units()));
+            members.add(new Member(store(account.with(score)), validator.power().units()));
         }
     }
 
     /** Removes the jailed validators. If all are jailed, keeps one for now and returns it. */
-    private Optional<Seat> jail() {
-        Optional<Seat> last = Optional.empty();
-        List<Seat> jailed =
-                seats.stream().filter(seat -> seat.account.status().isJailed()).toList();
-        if (jailed.size() == seats.size()) {
+    private Optional<Member> jail() {
+        Optional<Member> last = Optional.empty();
+        List<Member> jailed = members.stream()
+                .filter(member -> member.account.status().isJailed())
+                .toList();
+        if (jailed.size() == members.size()) {
             // validators.md, Faults: no jailing leaves the set empty
-            Seat kept =
+            Member kept =
                     jailed.stream().max(Comparator.comparing(EpochEnd::rank)).orElseThrow();
             kept.power = Math.max(1, Math.min(kept.power, kept.account.stake().units()));
             last = Optional.of(kept);
-            jailed = jailed.stream().filter(seat -> seat != kept).toList();
+            jailed = jailed.stream().filter(member -> member != kept).toList();
         }
-        for (Seat seat : jailed) {
-            seats.remove(seat);
+        for (Member member : jailed) {
+            members.remove(member);
             left++;
-            report(LEFT, seat, seat.account.status().label());
+            report(LEFT, member, member.account.status().label());
         }
         return last;
     }
 
     /** Removes the jailed validator that was kept, if others have joined and it was not unjailed. */
-    private void settle(Seat kept) {
+    private void removeIfReplaced(Member kept) {
         if (!kept.account.status().isJailed()) {
             return;
         }
-        if (seats.size() == 1) {
+        if (members.size() == 1) {
             report(VALIDATOR_KEPT, kept, kept.account.status().label());
             return;
         }
-        seats.remove(kept);
+        members.remove(kept);
         left++;
         report(LEFT, kept, kept.account.status().label());
     }
@@ -140,9 +141,9 @@ public final class EpochEnd {
      * Order in which jailed validators are kept: those not jailed for good first, then by stake; the first of equals
      * wins.
      */
-    private static BigInteger rank(Seat seat) {
-        BigInteger stake = BigInteger.valueOf(seat.account.stake().units());
-        return seat.account.status() == ValidatorStatus.JAILED_FOR_GOOD ? stake : stake.setBit(63);
+    private static BigInteger rank(Member member) {
+        BigInteger stake = BigInteger.valueOf(member.account.stake().units());
+        return member.account.status() == ValidatorStatus.JAILED_FOR_GOOD ? stake : stake.setBit(63);
     }
 
     // validators.md, Change: in ledger order while the power that joins and leaves is within W/3; the first entry is
@@ -153,91 +154,94 @@ public final class EpochEnd {
         long moved = 0;
         boolean first = true;
         for (long number = queue.first(); number < queue.next(); number++) {
-            Optional<ActivationQueue.Waiting> waiting = ActivationQueue.at(state, number);
+            Optional<ActivationQueue.Entry> waiting = ActivationQueue.at(state, number);
             if (waiting.isEmpty()) {
                 continue;
             }
             ValidatorAccount account = ValidatorAccount.get(state, waiting.get().account());
-            Optional<Seat> seat = seatOf(account);
-            boolean forPlace = waiting.get().purpose() == ActivationQueue.Purpose.PLACE;
-            boolean leaves = forPlace && account.status() == ValidatorStatus.LEAVING;
-            if (leaves && seats.size() == 1) {
-                report(VALIDATOR_KEPT, seat.orElseThrow(), "leaving");
+            Optional<Member> member = memberOf(account);
+            boolean changesMembership = waiting.get().purpose() == ActivationQueue.Purpose.MEMBERSHIP;
+            boolean leaves = changesMembership && account.status() == ValidatorStatus.LEAVING;
+            if (leaves && members.size() == 1) {
+                report(VALIDATOR_KEPT, member.orElseThrow(), "leaving");
                 continue;
             }
-            if (forPlace && seat.isEmpty() && seats.size() >= ValidatorSet.LIMIT) {
+            if (changesMembership && member.isEmpty() && members.size() >= ValidatorSet.LIMIT) {
                 continue;
             }
-            long power = leaves ? seat.orElseThrow().power : forPlace || seat.isPresent() ? distance(account, seat) : 0;
+            long power = leaves
+                    ? member.orElseThrow().power
+                    : changesMembership || member.isPresent() ? powerChange(account, member) : 0;
             if (!first && power > budget - moved) {
                 break;
             }
             // Only the first entry that moves power may exceed the budget.
             first &= power == 0;
             moved = Math.addExact(moved, power);
-            ActivationQueue.leave(state, number);
+            ActivationQueue.remove(state, number);
             if (leaves) {
-                leave(seat.orElseThrow());
-            } else if (forPlace) {
-                join(account, seat);
+                leave(member.orElseThrow());
+            } else if (changesMembership) {
+                join(account, member);
             } else {
-                follow(account, seat);
+                updatePower(account, member);
             }
         }
-        ActivationQueue.close(state);
+        ActivationQueue.compact(state);
     }
 
-    /** How much power moves if the power of an account's seat changes to its stake. */
-    private static long distance(ValidatorAccount account, Optional<Seat> seat) {
-        return Math.abs(account.stake().units() - seat.map(taken -> taken.power).orElse(0L));
+    /** How much power moves if an account's voting power changes to its stake. */
+    private static long powerChange(ValidatorAccount account, Optional<Member> member) {
+        return Math.abs(
+                account.stake().units() - member.map(entry -> entry.power).orElse(0L));
     }
 
-    private void leave(Seat seat) {
-        seats.remove(seat);
-        seat.account = store(seat.account.with(ValidatorStatus.OUT));
+    private void leave(Member member) {
+        members.remove(member);
+        member.account = store(member.account.with(ValidatorStatus.OUT));
         left++;
-        report(LEFT, seat, "left");
+        report(LEFT, member, "left");
     }
 
-    private void join(ValidatorAccount account, Optional<Seat> seat) {
+    private void join(ValidatorAccount account, Optional<Member> member) {
         ValidatorAccount active = store(account.with(ValidatorStatus.ACTIVE));
-        if (seat.isPresent()) {
+        if (member.isPresent()) {
             // The validator was jailed but kept, because nobody else was left.
-            seat.get().account = active;
-            seat.get().power = active.stake().units();
+            member.get().account = active;
+            member.get().power = active.stake().units();
             return;
         }
-        Seat taken = new Seat(active, active.stake().units());
-        seats.add(taken);
+        Member entry = new Member(active, active.stake().units());
+        members.add(entry);
         joined++;
-        report(JOINED, taken, account.status() == ValidatorStatus.UNJAILING ? "unjailed" : "joined");
+        report(JOINED, entry, account.status() == ValidatorStatus.UNJAILING ? "unjailed" : "joined");
     }
 
-    private void follow(ValidatorAccount account, Optional<Seat> seat) {
-        ValidatorAccount done = store(account.raising(Optional.empty()));
-        if (seat.isPresent()) {
-            seat.get().account = done;
-            seat.get().power = Math.max(1, done.stake().units());
-            report(CHANGED, seat.get(), "stake");
+    private void updatePower(ValidatorAccount account, Optional<Member> member) {
+        ValidatorAccount done = store(account.withPowerEntry(Optional.empty()));
+        if (member.isPresent()) {
+            member.get().account = done;
+            member.get().power = Math.max(1, done.stake().units());
+            report(CHANGED, member.get(), "stake");
         }
     }
 
-    private Optional<Seat> seatOf(ValidatorAccount account) {
-        return seats.stream()
-                .filter(seat -> seat.account.account().equals(account.account()))
+    private Optional<Member> memberOf(ValidatorAccount account) {
+        return members.stream()
+                .filter(member -> member.account.account().equals(account.account()))
                 .findFirst();
     }
 
     private ValidatorSet next() {
-        List<Validator> validators = new ArrayList<>(seats.size());
-        for (Seat seat : seats) {
-            Keys keys = seat.account.keys().orElseThrow();
+        List<Validator> validators = new ArrayList<>(members.size());
+        for (Member member : members) {
+            Keys keys = member.account.keys().orElseThrow();
             if (keys.next().isPresent()) {
-                seat.account = store(seat.account.with(new Keys(keys.coming(), Optional.empty())));
+                member.account = store(member.account.with(new Keys(keys.forNextSet(), Optional.empty())));
             }
-            VotingPower power = new VotingPower(seat.power);
-            validators.add(
-                    new Validator(keys.coming(), power, seat.account.score().weight(power, staking)));
+            VotingPower power = new VotingPower(member.power);
+            validators.add(new Validator(
+                    keys.forNextSet(), power, member.account.score().weight(power, staking)));
         }
         return ValidatorSet.of(validators);
     }
@@ -247,11 +251,11 @@ public final class EpochEnd {
         return account;
     }
 
-    private void report(String event, Seat seat, String reason) {
+    private void report(String event, Member member, String reason) {
         TreeMap<String, String> fields = new TreeMap<>();
-        fields.put("account", seat.account.account().toHex());
-        fields.put("name", seat.account.name());
-        fields.put("power", Long.toString(seat.power));
+        fields.put("account", member.account.account().toHex());
+        fields.put("name", member.account.name());
+        fields.put("power", Long.toString(member.power));
         fields.put("reason", reason);
         events.add(new Event(event, fields));
     }

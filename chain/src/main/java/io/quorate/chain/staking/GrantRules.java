@@ -30,14 +30,14 @@ final class GrantRules {
         VotingPower power = powerOf(context, signed.signers());
         boolean executed = power.isQuorumOf(set.total());
         if (executed) {
-            give(context, signed);
+            credit(context, signed);
         }
         (executed ? signed.done() : signed).store(context.state());
         return new StakingResult.Granted(power, set.total().leastQuorum(), executed);
     }
 
     private static void check(StakingContext context, GrantStake operation, Grant grant) {
-        if (seat(context, context.sender()).isEmpty()) {
+        if (validatorIndex(context, context.sender()).isEmpty()) {
             throw StakingFailures.NOT_IN_VALIDATOR_SET.reject();
         }
         boolean banned = ValidatorAccount.find(context.state(), operation.account())
@@ -61,7 +61,7 @@ final class GrantRules {
     }
 
     /** The index of the account's validator in the current set, if it is a member. */
-    private static Optional<ValidatorIndex> seat(StakingContext context, PublicKey account) {
+    private static Optional<ValidatorIndex> validatorIndex(StakingContext context, PublicKey account) {
         return ValidatorAccount.find(context.state(), account)
                 .flatMap(ValidatorAccount::keys)
                 .flatMap(keys -> context.block().validators().indexOf(keys.current()));
@@ -71,15 +71,15 @@ final class GrantRules {
         ValidatorSet set = context.block().validators();
         Signers signers = Signers.none(set.size());
         for (PublicKey account : accounts) {
-            Optional<ValidatorIndex> seat = seat(context, account);
-            if (seat.isPresent()) {
-                signers = signers.with(seat.get());
+            Optional<ValidatorIndex> index = validatorIndex(context, account);
+            if (index.isPresent()) {
+                signers = signers.with(index.get());
             }
         }
         return set.powerOf(signers);
     }
 
-    private static void give(StakingContext context, Grant grant) {
+    private static void credit(StakingContext context, Grant grant) {
         Optional<ValidatorAccount> known = ValidatorAccount.find(context.state(), grant.account());
         ValidatorAccount account;
         if (known.isEmpty()) {
@@ -89,9 +89,9 @@ final class GrantRules {
             account = known.get().with(known.get().stake().plus(grant.amount()));
             StakeTotals.add(context.state(), grant.amount().units());
             boolean inSet = account.status() == ValidatorStatus.ACTIVE || account.status() == ValidatorStatus.LEAVING;
-            if (inSet && account.raise().isEmpty()) {
-                account = account.raising(Optional.of(
-                        ActivationQueue.join(context.state(), account.account(), ActivationQueue.Purpose.POWER)));
+            if (inSet && account.powerEntry().isEmpty()) {
+                account = account.withPowerEntry(Optional.of(
+                        ActivationQueue.enqueue(context.state(), account.account(), ActivationQueue.Purpose.POWER)));
             }
             account.store(context.state());
         }

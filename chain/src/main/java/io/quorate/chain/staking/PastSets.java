@@ -63,7 +63,7 @@ public record PastSets(Epoch oldest, Epoch current) {
         return state.get(BOUNDS)
                 .map(RecordReader::new)
                 .map(in -> new PastSets(new Epoch(in.number()), new Epoch(in.number())))
-                .orElseThrow(() -> new IllegalStateException("the state knows no epoch"));
+                .orElseThrow(() -> new IllegalStateException("the state has no epoch record"));
     }
 
     public static void first(Overlay overlay, Epoch epoch, ValidatorSet set) {
@@ -106,12 +106,12 @@ public record PastSets(Epoch oldest, Epoch current) {
     public static Optional<ValidatorSet> find(ReadableState state, BlockTime now, Epoch epoch) {
         PastSets kept = of(state);
         return span(state, epoch)
-                .filter(span -> !kept.hasPassed(span, epoch, now))
+                .filter(span -> !kept.isExpired(span, epoch, now))
                 .map(span -> set(state.get(membersKey(span.members)).orElseThrow()));
     }
 
     // validators.md, Faults: 24 h of block time and two epochs, both passed
-    private boolean hasPassed(Span span, Epoch epoch, BlockTime now) {
+    private boolean isExpired(Span span, Epoch epoch, BlockTime now) {
         return span.end.isPresent()
                 && now.isAfter(span.end.get().plus(WINDOW))
                 && current.number() - epoch.number() > WINDOW_EPOCHS;
@@ -121,10 +121,10 @@ public record PastSets(Epoch oldest, Epoch current) {
     public static List<Epoch> prune(Overlay overlay, BlockTime now) {
         PastSets kept = of(overlay);
         Epoch oldest = kept.oldest;
-        List<Epoch> gone = new ArrayList<>();
-        while (gone.size() < MAX_REMOVED_PER_BLOCK) {
+        List<Epoch> pruned = new ArrayList<>();
+        while (pruned.size() < MAX_REMOVED_PER_BLOCK) {
             Span span = span(overlay, oldest).orElseThrow();
-            if (!kept.hasPassed(span, oldest, now)) {
+            if (!kept.isExpired(span, oldest, now)) {
                 break;
             }
             Epoch next = oldest.next();
@@ -132,13 +132,13 @@ public record PastSets(Epoch oldest, Epoch current) {
             if (!span(overlay, next).orElseThrow().members.equals(span.members)) {
                 overlay.delete(membersKey(span.members));
             }
-            gone.add(oldest);
+            pruned.add(oldest);
             oldest = next;
         }
-        if (!gone.isEmpty()) {
+        if (!pruned.isEmpty()) {
             new PastSets(oldest, kept.current).store(overlay);
         }
-        return gone;
+        return pruned;
     }
 
     private void store(Overlay overlay) {

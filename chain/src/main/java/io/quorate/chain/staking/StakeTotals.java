@@ -33,7 +33,7 @@ public record StakeTotals(VotingPower stake, long accounts) {
         account.store(overlay);
     }
 
-    /** Recreates the place of an account in the order of creation, from the account's key in the state. */
+    /** Recreates the position of an account in the order of creation, from the account's key in the state. */
     public static void restore(Overlay overlay, long number, StateKey account) {
         byte[] key = account.toBytes();
         overlay.put(orderKey(number), Arrays.copyOfRange(key, 1, key.length));

@@ -62,7 +62,7 @@ public sealed interface StakingOperation extends Operation {
                 throw new IllegalArgumentException(StakingRules.NO_ACCOUNT);
             }
             if (amount.units() < 1) {
-                throw new IllegalArgumentException("a grant is of at least 1");
+                throw new IllegalArgumentException("the amount of a grant must be at least 1");
             }
         }
     }

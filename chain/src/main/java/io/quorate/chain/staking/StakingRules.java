@@ -116,7 +116,7 @@ public final class StakingRules {
             throw StakingFailures.INVALID_JOIN_PROOF.reject();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
-        return wait(context, account.named(join.name(), key), ValidatorStatus.JOINING);
+        return enqueue(context, account.named(join.name(), key), ValidatorStatus.JOINING);
     }
 
     private static Result leave(StakingContext context) {
@@ -128,7 +128,7 @@ public final class StakingRules {
             case OUT -> throw StakingFailures.VALIDATOR_LEFT.reject();
             case ACTIVE -> {}
         }
-        return wait(context, account, ValidatorStatus.LEAVING);
+        return enqueue(context, account, ValidatorStatus.LEAVING);
     }
 
     private static Result unjail(StakingContext context) {
@@ -144,7 +144,7 @@ public final class StakingRules {
                 checkMayEnter(context, account);
             }
         }
-        return wait(context, account, ValidatorStatus.UNJAILING);
+        return enqueue(context, account, ValidatorStatus.UNJAILING);
     }
 
     private static Result rotate(StakingContext context, RotateKey rotate) {
@@ -182,10 +182,10 @@ public final class StakingRules {
                 .orElseThrow(() -> StakingFailures.NOT_A_VALIDATOR.reject());
     }
 
-    private static Result wait(StakingContext context, ValidatorAccount account, ValidatorStatus status) {
-        long place = ActivationQueue.join(context.state(), account.account(), ActivationQueue.Purpose.PLACE);
-        account.waiting(status, place).store(context.state());
-        return new StakingResult.Queued(place);
+    private static Result enqueue(StakingContext context, ValidatorAccount account, ValidatorStatus status) {
+        long position = ActivationQueue.enqueue(context.state(), account.account(), ActivationQueue.Purpose.MEMBERSHIP);
+        account.waiting(status, position).store(context.state());
+        return new StakingResult.Queued(position);
     }
 
     private static void checkMayEnter(StakingContext context, ValidatorAccount account) {
@@ -193,7 +193,7 @@ public final class StakingRules {
             throw StakingFailures.NO_STAKE.reject();
         }
         if (ActivationQueue.of(context.state()).isFull()) {
-            throw StakingFailures.LINE_FULL.reject(ActivationQueue.LIMIT);
+            throw StakingFailures.LINE_FULL.reject(ActivationQueue.CAPACITY);
         }
     }
 

@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param score the factors of the validator's leader weight
  * @param status the status of the validator
  * @param jailed the epoch of the latest jailing; 0 if there was none
- * @param place the number of the queue entry to enter or leave the set, if there is one
- * @param raise the number of the queue entry to update the power, if there is one
+ * @param membershipEntry the number of the queue entry to enter or leave the set, if there is one
+ * @param powerEntry the number of the queue entry to update the power, if there is one
  */
 public record ValidatorAccount(
         PublicKey account,
@@ -32,8 +32,8 @@ public record ValidatorAccount(
         ValidatorScore score,
         ValidatorStatus status,
         Epoch jailed,
-        Optional<Long> place,
-        Optional<Long> raise) {
+        Optional<Long> membershipEntry,
+        Optional<Long> powerEntry) {
     private static final int FORMAT = 2;
 
     /**
@@ -44,7 +44,7 @@ public record ValidatorAccount(
      */
     public record Keys(PublicKey current, Optional<PublicKey> next) {
         /** The key for the next validator set. */
-        public PublicKey coming() {
+        public PublicKey forNextSet() {
             return next.orElse(current);
         }
     }
@@ -87,43 +87,45 @@ public record ValidatorAccount(
                 score,
                 status,
                 jailed,
-                place,
-                raise);
+                membershipEntry,
+                powerEntry);
     }
 
     public ValidatorAccount with(Keys newKeys) {
-        return new ValidatorAccount(account, name, Optional.of(newKeys), stake, score, status, jailed, place, raise);
+        return new ValidatorAccount(
+                account, name, Optional.of(newKeys), stake, score, status, jailed, membershipEntry, powerEntry);
     }
 
     public ValidatorAccount with(VotingPower newStake) {
-        return new ValidatorAccount(account, name, keys, newStake, score, status, jailed, place, raise);
+        return new ValidatorAccount(account, name, keys, newStake, score, status, jailed, membershipEntry, powerEntry);
     }
 
     public ValidatorAccount with(ValidatorScore newScore) {
-        return new ValidatorAccount(account, name, keys, stake, newScore, status, jailed, place, raise);
+        return new ValidatorAccount(account, name, keys, stake, newScore, status, jailed, membershipEntry, powerEntry);
     }
 
     /** The same with another status, no longer waiting to enter or leave the set. */
     public ValidatorAccount with(ValidatorStatus newStatus) {
-        return new ValidatorAccount(account, name, keys, stake, score, newStatus, jailed, Optional.empty(), raise);
+        return new ValidatorAccount(account, name, keys, stake, score, newStatus, jailed, Optional.empty(), powerEntry);
     }
 
     /** The same, waiting in the queue to enter or leave the set. */
     public ValidatorAccount waiting(ValidatorStatus newStatus, long number) {
-        return new ValidatorAccount(account, name, keys, stake, score, newStatus, jailed, Optional.of(number), raise);
+        return new ValidatorAccount(
+                account, name, keys, stake, score, newStatus, jailed, Optional.of(number), powerEntry);
     }
 
     /** The same with or without a queue entry to update the power. */
-    public ValidatorAccount raising(Optional<Long> number) {
-        return new ValidatorAccount(account, name, keys, stake, score, status, jailed, place, number);
+    public ValidatorAccount withPowerEntry(Optional<Long> number) {
+        return new ValidatorAccount(account, name, keys, stake, score, status, jailed, membershipEntry, number);
     }
 
-    /** The same after a jailing in this epoch, until it unjails or for good. */
-    public ValidatorAccount jailedIn(Epoch epoch, boolean forGood) {
-        ValidatorStatus to = forGood || status == ValidatorStatus.JAILED_FOR_GOOD
+    /** The same after a jailing in this epoch, until it unjails or permanently. */
+    public ValidatorAccount jailedIn(Epoch epoch, boolean permanent) {
+        ValidatorStatus to = permanent || status == ValidatorStatus.JAILED_FOR_GOOD
                 ? ValidatorStatus.JAILED_FOR_GOOD
                 : ValidatorStatus.JAILED;
-        return new ValidatorAccount(account, name, keys, stake, score, to, epoch, Optional.empty(), raise);
+        return new ValidatorAccount(account, name, keys, stake, score, to, epoch, Optional.empty(), powerEntry);
     }
 
     public void store(Overlay overlay) {
@@ -139,8 +141,8 @@ public record ValidatorAccount(
                 .integer(score.age())
                 .octet(status.code())
                 .number(jailed.number())
-                .optional(place, out::number)
-                .optional(raise, out::number);
+                .optional(membershipEntry, out::number)
+                .optional(powerEntry, out::number);
         return out.toBytes();
     }
 

@@ -15,8 +15,8 @@ public record ValidatorScore(int reputation, int age) {
 
     private static final int MIN_REPUTATION = 1_000;
     private static final int MAX_REPUTATION = 10_000;
-    private static final int GAIN = 500;
-    private static final int LOSS = 200;
+    private static final int REPUTATION_GAIN = 500;
+    private static final int REPUTATION_LOSS = 200;
     private static final int MIN_AGE = 10_000;
     private static final int MAX_AGE = 15_000;
     private static final int AGE_PER_EPOCH = 100;
@@ -24,11 +24,12 @@ public record ValidatorScore(int reputation, int age) {
     private static final long MIN_SHARE = 4;
 
     /** 100%, squared: the product of two factors in basis points. */
-    private static final BigInteger WHOLE = BigInteger.valueOf(10_000L * 10_000L);
+    private static final BigInteger SCALE = BigInteger.valueOf(10_000L * 10_000L);
 
     public ValidatorScore {
         if (reputation < MIN_REPUTATION || reputation > MAX_REPUTATION || age < MIN_AGE || age > MAX_AGE) {
-            throw new IllegalArgumentException("no standing has reputation " + reputation + " and age " + age);
+            throw new IllegalArgumentException(
+                    "validator score out of range: reputation " + reputation + " and age " + age);
         }
     }
 
@@ -42,7 +43,7 @@ public record ValidatorScore(int reputation, int age) {
         // validators.md, Power; genesis may switch either factor off
         long factors = (long) (rules.reputation() ? reputation : MAX_REPUTATION) * (rules.age() ? age : MIN_AGE);
         BigInteger product = BigInteger.valueOf(stake.units()).multiply(BigInteger.valueOf(factors));
-        return Math.max(1, product.divide(WHOLE).longValueExact());
+        return Math.max(1, product.divide(SCALE).longValueExact());
     }
 
     /**
@@ -60,10 +61,10 @@ public record ValidatorScore(int reputation, int age) {
     // validators.md, Power: 90% of the due share gains, under 50% of a due share of at least 4 loses
     private int reputationAfter(long finalized, long due) {
         if (Math.multiplyExact(10, finalized) >= Math.multiplyExact(9, due)) {
-            return Math.min(MAX_REPUTATION, reputation + GAIN);
+            return Math.min(MAX_REPUTATION, reputation + REPUTATION_GAIN);
         }
         boolean missed = due >= MIN_SHARE && Math.multiplyExact(2, finalized) < due;
-        return missed ? Math.max(MIN_REPUTATION, reputation - LOSS) : reputation;
+        return missed ? Math.max(MIN_REPUTATION, reputation - REPUTATION_LOSS) : reputation;
     }
 
     /** The due share of an epoch's blocks: blocks x weight / total, rounded down. */

@@ -27,11 +27,11 @@ final class Page {
 
     private static final byte LEAF_TAG = 0;
     private static final byte NODE_TAG = 1;
-    private static final int ENTRY = 2 * Hash.SIZE;
+    private static final int ENTRY_BYTES = 2 * Hash.SIZE;
 
-    private final byte[] slots = new byte[SLOTS * ENTRY];
+    private final byte[] slots = new byte[SLOTS * ENTRY_BYTES];
     private final byte[] nodes = new byte[SLOTS * Hash.SIZE];
-    private final byte[] preimage = new byte[1 + ENTRY];
+    private final byte[] preimage = new byte[1 + ENTRY_BYTES];
     private int leaves;
     private int branches;
     private int changed;
@@ -40,16 +40,16 @@ final class Page {
         Page page = new Page();
         page.leaves = bits(bytes, 0);
         page.branches = bits(bytes, Short.BYTES);
-        int at = 2 * Short.BYTES;
+        int offset = 2 * Short.BYTES;
         for (int slot = 0; slot < SLOTS; slot++) {
             int size = page.entrySize(slot);
-            System.arraycopy(bytes, at, page.slots, slot * ENTRY, size);
-            at += size;
+            System.arraycopy(bytes, offset, page.slots, slot * ENTRY_BYTES, size);
+            offset += size;
         }
         for (int node = ROOT; node < SLOTS; node++) {
             if (page.isInner(node)) {
-                System.arraycopy(bytes, at, page.nodes, node * Hash.SIZE, Hash.SIZE);
-                at += Hash.SIZE;
+                System.arraycopy(bytes, offset, page.nodes, node * Hash.SIZE, Hash.SIZE);
+                offset += Hash.SIZE;
             }
         }
         return page;
@@ -60,7 +60,7 @@ final class Page {
      *
      * @throws IllegalArgumentException if these are not the bytes of a page
      */
-    static Page untrusted(byte[] bytes) {
+    static Page fromUntrustedBytes(byte[] bytes) {
         if (bytes.length >= 2 * Short.BYTES) {
             Page page = new Page();
             page.leaves = bits(bytes, 0);
@@ -74,7 +74,7 @@ final class Page {
                 }
             }
         }
-        throw new IllegalArgumentException("this is no page of a state tree");
+        throw new IllegalArgumentException("malformed state tree page");
     }
 
     /** Such a branch has the hash of an empty slot, but names a page that no honest peer has. */
@@ -87,16 +87,16 @@ final class Page {
         byte[] bytes = new byte[size()];
         setBits(bytes, 0, leaves);
         setBits(bytes, Short.BYTES, branches);
-        int at = 2 * Short.BYTES;
+        int offset = 2 * Short.BYTES;
         for (int slot = 0; slot < SLOTS; slot++) {
             int size = entrySize(slot);
-            System.arraycopy(slots, slot * ENTRY, bytes, at, size);
-            at += size;
+            System.arraycopy(slots, slot * ENTRY_BYTES, bytes, offset, size);
+            offset += size;
         }
         for (int node = ROOT; node < SLOTS; node++) {
             if (isInner(node)) {
-                System.arraycopy(nodes, node * Hash.SIZE, bytes, at, Hash.SIZE);
-                at += Hash.SIZE;
+                System.arraycopy(nodes, node * Hash.SIZE, bytes, offset, Hash.SIZE);
+                offset += Hash.SIZE;
             }
         }
         return bytes;
@@ -108,23 +108,25 @@ final class Page {
         for (int node = ROOT; node < SLOTS; node++) {
             inner += isInner(node) ? 1 : 0;
         }
-        return 2 * Short.BYTES + Integer.bitCount(leaves) * ENTRY + (Integer.bitCount(branches) + inner) * Hash.SIZE;
+        return 2 * Short.BYTES
+                + Integer.bitCount(leaves) * ENTRY_BYTES
+                + (Integer.bitCount(branches) + inner) * Hash.SIZE;
     }
 
     private int entrySize(int slot) {
         if (isLeaf(slot)) {
-            return ENTRY;
+            return ENTRY_BYTES;
         }
         return isBranch(slot) ? Hash.SIZE : 0;
     }
 
-    private static int bits(byte[] bytes, int at) {
-        return Byte.toUnsignedInt(bytes[at]) << Byte.SIZE | Byte.toUnsignedInt(bytes[at + 1]);
+    private static int bits(byte[] bytes, int offset) {
+        return Byte.toUnsignedInt(bytes[offset]) << Byte.SIZE | Byte.toUnsignedInt(bytes[offset + 1]);
     }
 
-    private static void setBits(byte[] bytes, int at, int bits) {
-        bytes[at] = (byte) (bits >> Byte.SIZE);
-        bytes[at + 1] = (byte) bits;
+    private static void setBits(byte[] bytes, int offset, int bits) {
+        bytes[offset] = (byte) (bits >> Byte.SIZE);
+        bytes[offset + 1] = (byte) bits;
     }
 
     boolean isLeaf(int slot) {
@@ -151,24 +153,25 @@ final class Page {
 
     /** The only leaf under a node (1 to 31), if there is exactly one. */
     Optional<SparseMerkleProof.Leaf> singleLeaf(int node) {
-        int under = occupied(node);
-        if (under == 0 || !isSingleLeaf(under)) {
+        int mask = occupied(node);
+        if (mask == 0 || !isSingleLeaf(mask)) {
             return Optional.empty();
         }
-        int slot = Integer.numberOfTrailingZeros(under);
-        return Optional.of(
-                new SparseMerkleProof.Leaf(hashAt(slots, slot * ENTRY), hashAt(slots, slot * ENTRY + Hash.SIZE)));
+        int slot = Integer.numberOfTrailingZeros(mask);
+        return Optional.of(new SparseMerkleProof.Leaf(
+                hashAt(slots, slot * ENTRY_BYTES), hashAt(slots, slot * ENTRY_BYTES + Hash.SIZE)));
     }
 
     boolean hasKey(int slot, byte[] keyHash) {
-        int at = slot * ENTRY;
-        return Arrays.equals(slots, at, at + Hash.SIZE, keyHash, 0, Hash.SIZE);
+        int offset = slot * ENTRY_BYTES;
+        return Arrays.equals(slots, offset, offset + Hash.SIZE, keyHash, 0, Hash.SIZE);
     }
 
     /** Whether each leaf is in the slot that its path names. */
     boolean hasLeavesInPlace(int depth) {
         for (int slot = 0; slot < SLOTS; slot++) {
-            if (isLeaf(slot) && StateTree.nibble(hashAt(slots, slot * ENTRY).toBytes(), depth) != slot) {
+            if (isLeaf(slot)
+                    && StateTree.nibble(hashAt(slots, slot * ENTRY_BYTES).toBytes(), depth) != slot) {
                 return false;
             }
         }
@@ -178,14 +181,14 @@ final class Page {
     void setLeaf(int slot, byte[] keyHash, byte[] valueHash) {
         clear(slot);
         leaves |= 1 << slot;
-        System.arraycopy(keyHash, 0, slots, slot * ENTRY, Hash.SIZE);
-        System.arraycopy(valueHash, 0, slots, slot * ENTRY + Hash.SIZE, Hash.SIZE);
+        System.arraycopy(keyHash, 0, slots, slot * ENTRY_BYTES, Hash.SIZE);
+        System.arraycopy(valueHash, 0, slots, slot * ENTRY_BYTES + Hash.SIZE, Hash.SIZE);
     }
 
     void setBranch(int slot, Hash hash) {
         clear(slot);
         branches |= 1 << slot;
-        System.arraycopy(hash.toBytes(), 0, slots, slot * ENTRY, Hash.SIZE);
+        System.arraycopy(hash.toBytes(), 0, slots, slot * ENTRY_BYTES, Hash.SIZE);
     }
 
     void clear(int slot) {
@@ -196,17 +199,17 @@ final class Page {
 
     /** Moves the leaf of a slot in the parent page to its slot in this page. */
     void moveLeaf(Page parent, int slot, int depth) {
-        byte[] keyHash = hashAt(parent.slots, slot * ENTRY).toBytes();
+        byte[] keyHash = hashAt(parent.slots, slot * ENTRY_BYTES).toBytes();
         setLeaf(
                 StateTree.nibble(keyHash, depth),
                 keyHash,
-                hashAt(parent.slots, slot * ENTRY + Hash.SIZE).toBytes());
+                hashAt(parent.slots, slot * ENTRY_BYTES + Hash.SIZE).toBytes());
     }
 
     /** Recomputes the hashes of the nodes above the changed slots, from the bottom up. */
     void rehash() {
         for (int node = SLOTS - 1; node >= ROOT; node--) {
-            if ((changed & under(node)) != 0) {
+            if ((changed & slotMask(node)) != 0) {
                 hashNode(node);
             }
         }
@@ -233,45 +236,45 @@ final class Page {
         }
     }
 
-    private void hashInto(int node, byte[] out, int at) {
-        int under = occupied(node);
-        if (under == 0) {
-            Arrays.fill(out, at, at + Hash.SIZE, (byte) 0);
-        } else if (isSingleLeaf(under)) {
-            byte[] leaf = new byte[1 + ENTRY];
+    private void hashInto(int node, byte[] out, int offset) {
+        int mask = occupied(node);
+        if (mask == 0) {
+            Arrays.fill(out, offset, offset + Hash.SIZE, (byte) 0);
+        } else if (isSingleLeaf(mask)) {
+            byte[] leaf = new byte[1 + ENTRY_BYTES];
             leaf[0] = LEAF_TAG;
-            System.arraycopy(slots, Integer.numberOfTrailingZeros(under) * ENTRY, leaf, 1, ENTRY);
-            Sha256.hashInto(leaf, out, at);
+            System.arraycopy(slots, Integer.numberOfTrailingZeros(mask) * ENTRY_BYTES, leaf, 1, ENTRY_BYTES);
+            Sha256.hashInto(leaf, out, offset);
         } else if (node >= SLOTS) {
-            System.arraycopy(slots, (node - SLOTS) * ENTRY, out, at, Hash.SIZE);
+            System.arraycopy(slots, (node - SLOTS) * ENTRY_BYTES, out, offset, Hash.SIZE);
         } else {
-            System.arraycopy(nodes, node * Hash.SIZE, out, at, Hash.SIZE);
+            System.arraycopy(nodes, node * Hash.SIZE, out, offset, Hash.SIZE);
         }
     }
 
     /** Whether a node (1 to 15) has two leaves or more under it. */
     private boolean isInner(int node) {
-        int under = occupied(node);
-        return under != 0 && !isSingleLeaf(under);
+        int mask = occupied(node);
+        return mask != 0 && !isSingleLeaf(mask);
     }
 
-    private boolean isSingleLeaf(int under) {
-        return Integer.bitCount(under) == 1 && (under & leaves) != 0;
+    private boolean isSingleLeaf(int mask) {
+        return Integer.bitCount(mask) == 1 && (mask & leaves) != 0;
     }
 
     private int occupied(int node) {
-        return (leaves | branches) & under(node);
+        return (leaves | branches) & slotMask(node);
     }
 
     /** The slots under a node (1 to 31), as bits. */
-    private static int under(int node) {
+    private static int slotMask(int node) {
         int levelsBelow = LEVELS - (31 - Integer.numberOfLeadingZeros(node));
         int first = (node << levelsBelow) - SLOTS;
         int count = 1 << levelsBelow;
         return ((1 << count) - 1) << first;
     }
 
-    private static Hash hashAt(byte[] bytes, int at) {
-        return Hash.of(Arrays.copyOfRange(bytes, at, at + Hash.SIZE));
+    private static Hash hashAt(byte[] bytes, int offset) {
+        return Hash.of(Arrays.copyOfRange(bytes, offset, offset + Hash.SIZE));
     }
 }

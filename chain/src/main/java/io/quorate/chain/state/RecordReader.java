@@ -40,11 +40,11 @@ public final class RecordReader {
         return flag() ? Optional.of(part.get()) : Optional.empty();
     }
 
-    /** As many parts as an integer before them says. */
+    /** A list with a count prefix. */
     public <T> List<T> list(Supplier<T> part) {
         int count = integer();
         if (count < 0) {
-            throw new IllegalArgumentException("a list has " + count + " parts");
+            throw new IllegalArgumentException("invalid list length: " + count);
         }
         List<T> list = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -110,7 +110,7 @@ public final class RecordReader {
         // The constructor replaces malformed input, so the comparison detects it. A strict decoder is several times
         // slower.
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
-            throw new IllegalArgumentException("a text is not UTF-8");
+            throw new IllegalArgumentException("a string is not valid UTF-8");
         }
         return text;
     }
@@ -123,7 +123,7 @@ public final class RecordReader {
     /** Checks that all bytes were read. */
     public void end() {
         if (in.hasRemaining()) {
-            throw new IllegalArgumentException(in.remaining() + " bytes are left over");
+            throw new IllegalArgumentException(in.remaining() + " trailing bytes after the record");
         }
     }
 
@@ -136,7 +136,7 @@ public final class RecordReader {
 
     private ByteBuffer require(int length) {
         if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("the bytes are cut short");
+            throw new IllegalArgumentException("the record is truncated");
         }
         return in;
     }

@@ -31,39 +31,39 @@ public final class StateAudit {
     private StateAudit() {}
 
     /**
-     * Checks an entry, and adds it to those that are held. An entry that is held already stays as it is.
+     * Checks an entry, and adds it to the accepted ones. An entry that was accepted before stays as it is.
      *
-     * <p>A page's hash does not tell a leaf from a page below with the hash of that leaf. If a page was shown with such a
-     * false page below, the leaf itself corrects it.
+     * <p>A page's hash does not distinguish a leaf from a child page with the same hash. If a peer disguised a leaf as
+     * a child page, the leaf's entry repairs the parent.
      *
      * @return the change of the number of missing entries
      * @throws IllegalArgumentException as {@link #check}
      */
-    public static int add(Overlay held, Hash root, StateKey key, byte[] value) {
-        if (held.get(key).isPresent()) {
+    public static int add(Overlay accepted, Hash root, StateKey key, byte[] value) {
+        if (accepted.get(key).isPresent()) {
             return 0;
         }
         int change;
         try {
-            change = check(held, root, key, value);
+            change = check(accepted, root, key, value);
         } catch (PageMissingException e) {
-            if (Space.TREE_PAGE.isOf(key) || !showLeaf(held, key, value)) {
+            if (Space.TREE_PAGE.isOf(key) || !repairLeaf(accepted, key, value)) {
                 throw e;
             }
-            change = check(held, root, key, value);
+            change = check(accepted, root, key, value);
         }
-        held.put(key, value);
+        accepted.put(key, value);
         return change;
     }
 
-    /** Corrects the page that shows the leaf of an entry as a page below; false if there is none. */
-    private static boolean showLeaf(Overlay held, StateKey key, byte[] value) {
+    /** Repairs the page in which this entry's leaf is disguised as a child page; false if there is none. */
+    private static boolean repairLeaf(Overlay accepted, StateKey key, byte[] value) {
         byte[] path = StateTree.pathOf(key);
         byte[] valueHash = Sha256.hash(value).toBytes();
         Page alone = new Page();
         alone.setLeaf(0, path, valueHash);
         for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Optional<Page> page = StateTree.page(held, path, depth);
+            Optional<Page> page = StateTree.page(accepted, path, depth);
             int slot = StateTree.nibble(path, depth);
             if (page.isEmpty()) {
                 return false;
@@ -71,7 +71,7 @@ public final class StateAudit {
             if (page.get().isBranch(slot) && page.get().hash(Page.SLOTS + slot).equals(alone.hash())) {
                 page.get().setLeaf(slot, path, valueHash);
                 page.get().rehash();
-                held.put(StateTree.pageKey(path, depth), page.get().toBytes());
+                accepted.put(StateTree.pageKey(path, depth), page.get().toBytes());
                 return true;
             }
         }
@@ -81,22 +81,22 @@ public final class StateAudit {
     /**
      * Checks an entry.
      *
-     * @param held the entries that were accepted before; it must hold the pages above this entry
+     * @param accepted the entries that were accepted before; it must hold the pages above this entry
      * @param root the root of the state
      * @return the change of the number of missing entries: a page adds those that it names
-     * @throws PageMissingException if a page above the entry is not held
+     * @throws PageMissingException if a page above the entry was not accepted yet
      * @throws IllegalArgumentException if the entry is not in the state
      */
-    public static int check(ReadableState held, Hash root, StateKey key, byte[] value) {
+    public static int check(ReadableState accepted, Hash root, StateKey key, byte[] value) {
         boolean page = Space.TREE_PAGE.isOf(key);
         if (!page && !Space.isProven(key)) {
             throw new IllegalArgumentException("the entry " + key + " cannot be proven");
         }
-        int named = page ? checkPage(held, root, key, value) : checkLeaf(held, key, value);
-        return held.get(key).isPresent() ? 0 : named - 1;
+        int children = page ? checkPage(accepted, root, key, value) : checkLeaf(accepted, key, value);
+        return accepted.get(key).isPresent() ? 0 : children - 1;
     }
 
-    private static int checkPage(ReadableState held, Hash root, StateKey key, byte[] value) {
+    private static int checkPage(ReadableState accepted, Hash root, StateKey key, byte[] value) {
         byte[] name = key.toBytes();
         int depth = name.length > 1 ? name[1] : -1;
         byte[] path = new byte[Hash.SIZE];
@@ -111,10 +111,10 @@ public final class StateAudit {
         Optional<Hash> expected = Optional.of(root);
         if (depth > 0) {
             int slot = StateTree.nibble(path, depth - 1);
-            Page parent = StateTree.page(held, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
+            Page parent = StateTree.page(accepted, path, depth - 1).orElseThrow(() -> new PageMissingException(key));
             expected = parent.isBranch(slot) ? Optional.of(parent.hash(Page.SLOTS + slot)) : Optional.empty();
         }
-        Page page = Page.untrusted(value);
+        Page page = Page.fromUntrustedBytes(value);
         require(expected.equals(Optional.of(page.hash())), key);
         // Otherwise a leaf could be shown as a page of its own, which has the same hash but changes in another way.
         require(depth == 0 || page.singleLeaf(Page.ROOT).isEmpty(), key);
@@ -123,11 +123,11 @@ public final class StateAudit {
         return page.entries();
     }
 
-    private static int checkLeaf(ReadableState held, StateKey key, byte[] value) {
+    private static int checkLeaf(ReadableState accepted, StateKey key, byte[] value) {
         byte[] path = StateTree.pathOf(key);
         SparseMerkleProof.Leaf leaf = new SparseMerkleProof.Leaf(Hash.of(path), Sha256.hash(value));
         for (int depth = 0; depth <= MAX_DEPTH; depth++) {
-            Page page = StateTree.page(held, path, depth).orElseThrow(() -> new PageMissingException(key));
+            Page page = StateTree.page(accepted, path, depth).orElseThrow(() -> new PageMissingException(key));
             int slot = StateTree.nibble(path, depth);
             if (!page.isBranch(slot)) {
                 require(page.singleLeaf(Page.SLOTS + slot).equals(Optional.of(leaf)), key);
@@ -137,8 +137,8 @@ public final class StateAudit {
         throw new IllegalArgumentException("the entry " + key + " is not in the state");
     }
 
-    private static void require(boolean holds, StateKey key) {
-        if (!holds) {
+    private static void require(boolean condition, StateKey key) {
+        if (!condition) {
             throw new IllegalArgumentException("the entry " + key + " is not in the state");
         }
     }

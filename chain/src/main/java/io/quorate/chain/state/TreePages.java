@@ -6,7 +6,7 @@ import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 
-/** Makes the pages of the {@linkplain StateTree state tree} anew from the entries that they prove. */
+/** Rebuilds the pages of the {@linkplain StateTree state tree} from the entries that they prove. */
 public final class TreePages implements StateIndex {
     @Override
     public boolean contains(StateKey key) {

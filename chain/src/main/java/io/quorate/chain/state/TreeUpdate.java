@@ -65,7 +65,7 @@ record TreeUpdate(Overlay overlay, List<Change> changes) {
             Page child = StateTree.page(overlay, first.path, depth)
                     .orElseThrow(() -> new IllegalStateException("a page of the state tree is missing"));
             applyTo(child, depth, from, to);
-            settle(parent, slot, child, first.path, depth, true);
+            storeChild(parent, slot, child, first.path, depth, true);
             return;
         }
         boolean leaf = parent.isLeaf(slot);
@@ -82,14 +82,14 @@ record TreeUpdate(Overlay overlay, List<Change> changes) {
             child.moveLeaf(parent, slot, depth);
         }
         applyTo(child, depth, from, to);
-        settle(parent, slot, child, first.path, depth, false);
+        storeChild(parent, slot, child, first.path, depth, false);
     }
 
     /**
      * Stores a changed child page. A page exists only while it has at least two leaves; a single leaf moves up to the
      * parent.
      */
-    private void settle(Page parent, int slot, Page child, byte[] path, int depth, boolean stored) {
+    private void storeChild(Page parent, int slot, Page child, byte[] path, int depth, boolean stored) {
         Optional<SparseMerkleProof.Leaf> single = child.singleLeaf(Page.ROOT);
         if (child.isEmpty() || single.isPresent()) {
             single.ifPresentOrElse(

@@ -15,8 +15,8 @@ public sealed interface Absence {
      *
      * @param gaps one proof of absence for each set of ids that {@link Periods#roots} returns for the expiry, in order
      */
-    record Shown(List<SparseMerkleProof> gaps) implements Absence {
-        public Shown {
+    record Proven(List<SparseMerkleProof> gaps) implements Absence {
+        public Proven {
             gaps = List.copyOf(gaps);
         }
     }
@@ -47,16 +47,16 @@ public sealed interface Absence {
             return new TooLate();
         }
         List<SparseMerkleProof> gaps = new ArrayList<>();
-        for (int place : periods.places(expiry)) {
-            Periods.Period period = periods.closed().get(place);
+        for (int index : periods.indexes(expiry)) {
+            Periods.Period period = periods.closed().get(index);
             SparseMerkleProof gap = new SparseMerkleSet(
-                            TransactionWindow.ids(state, periods.firstLeaf(place), period.next()))
+                            TransactionWindow.ids(state, periods.firstLeaf(index), period.next()))
                     .prove(id.hash());
             if (!gap.excludes(period.root(), id.hash())) {
                 return new Executed();
             }
             gaps.add(gap);
         }
-        return new Shown(gaps);
+        return new Proven(gaps);
     }
 }

@@ -31,7 +31,7 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
     /**
      * How long a period is kept after a block has shown that no transaction of that period can be executed any more.
      */
-    public static final Duration KEPT = Duration.ofMinutes(10);
+    public static final Duration RETENTION = Duration.ofMinutes(10);
 
     private static final int FORMAT = 1;
     private static final int PERIOD_BYTES = 2 * Long.BYTES + Hash.SIZE;
@@ -62,13 +62,13 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
     }
 
     /** The first window leaf of a period, by index. The open period comes after the closed ones. */
-    long firstLeaf(int place) {
-        return place == 0 ? first : closed.get(place - 1).next();
+    long firstLeaf(int index) {
+        return index == 0 ? first : closed.get(index - 1).next();
     }
 
     /** The end of the preceding period, by index. The period begins with the next block. */
-    private BlockTime from(int place) {
-        return place == 0 ? since : closed.get(place - 1).end();
+    private BlockTime from(int index) {
+        return index == 0 ? since : closed.get(index - 1).end();
     }
 
     long openFrom() {
@@ -99,30 +99,30 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
     }
 
     /** Drops the periods that have expired at this time. */
-    Periods at(BlockTime time) {
-        int gone = 0;
-        while (gone < closed.size() && isExpired(gone, time)) {
-            gone++;
+    Periods withoutExpired(BlockTime time) {
+        int expired = 0;
+        while (expired < closed.size() && isExpired(expired, time)) {
+            expired++;
         }
-        if (gone == 0) {
+        if (expired == 0) {
             return this;
         }
-        Period last = closed.get(gone - 1);
-        return new Periods(last.end(), last.next(), closed.subList(gone, closed.size()));
+        Period last = closed.get(expired - 1);
+        return new Periods(last.end(), last.next(), closed.subList(expired, closed.size()));
     }
 
     /**
-     * Whether a period has expired: {@link #KEPT} has passed since the first closed period from which on none of its
+     * Whether a period has expired: {@link #RETENTION} has passed since the first closed period from which on none of its
      * transactions could be executed again. The time is not counted from the expiry, because there may have been no
      * blocks for a while.
      */
-    private boolean isExpired(int place, BlockTime time) {
-        BlockTime latest = closed.get(place).end().plus(TransactionWindow.MAX_AHEAD);
+    private boolean isExpired(int index, BlockTime time) {
+        BlockTime latest = closed.get(index).end().plus(TransactionWindow.MAX_AHEAD);
         return closed.stream()
                 .map(Period::end)
                 .filter(end -> end.isAfter(latest))
                 .findFirst()
-                .filter(end -> time.isAfter(end.plus(KEPT)))
+                .filter(end -> time.isAfter(end.plus(RETENTION)))
                 .isPresent();
     }
 
@@ -147,15 +147,15 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
     }
 
     /** The indexes of the periods in which a transaction with this expiry can be. */
-    List<Integer> places(BlockTime expiry) {
-        List<Integer> places = new ArrayList<>();
+    List<Integer> indexes(BlockTime expiry) {
+        List<Integer> indexes = new ArrayList<>();
         BlockTime earliest = earliest(expiry);
         for (int i = 0; i < closed.size(); i++) {
             if (!earliest.isAfter(closed.get(i).end()) && !from(i).isAfter(expiry)) {
-                places.add(i);
+                indexes.add(i);
             }
         }
-        return places;
+        return indexes;
     }
 
     /**
@@ -166,7 +166,7 @@ public record Periods(BlockTime since, long first, List<Period> closed) {
         return isEarly(expiry) || isLate(expiry)
                 ? Optional.empty()
                 : Optional.of(
-                        places(expiry).stream().map(i -> closed.get(i).root()).toList());
+                        indexes(expiry).stream().map(i -> closed.get(i).root()).toList());
     }
 
     /** The stored form. The state root commits to it. */

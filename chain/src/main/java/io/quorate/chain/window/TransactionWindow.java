@@ -31,17 +31,17 @@ public final class TransactionWindow {
      * Number of ids that every block removes, rounded up to whole leaves. A block with transactions removes twice as
      * many more, so that a backlog shrinks.
      */
-    static final int FORGOTTEN_IDS = 4096;
+    static final int PRUNED_IDS_PER_BLOCK = 4096;
 
     /** Maximum number of leaves that a block drops. A block adds at most one. */
-    static final int DROPPED_LEAVES = 16;
+    static final int MAX_DROPPED_LEAVES = 16;
 
     private static final StateKey BOUNDS = Space.WINDOW_BOUNDS.key();
     private static final byte[] KNOWN = {1};
 
     private TransactionWindow() {}
 
-    public static boolean knows(ReadableState state, TransactionId id) {
+    public static boolean contains(ReadableState state, TransactionId id) {
         return state.get(knownKey(id)).isPresent();
     }
 
@@ -51,8 +51,8 @@ public final class TransactionWindow {
     }
 
     /**
-     * Whether the state lists a transaction that {@link #knows} has forgotten. Reads the ids of up to an hour, the newest
-     * first, which takes seconds on a busy chain.
+     * Whether the state lists a transaction that {@link #contains} no longer finds. Reads the ids of up to an hour, the
+     * newest first, which takes seconds on a busy chain.
      */
     public static boolean listsExpired(ReadableState state, TransactionId id) {
         Bounds bounds = Bounds.of(state);
@@ -71,7 +71,7 @@ public final class TransactionWindow {
     /** Removes expired ids and adds the transactions of a block. */
     public static void advance(Overlay overlay, BlockTime time, List<Transaction> transactions) {
         Bounds before = Bounds.of(overlay);
-        long known = forget(overlay, before, time, transactions.size());
+        long known = pruneExpired(overlay, before, time, transactions.size());
         long next = before.next;
         if (!transactions.isEmpty()) {
             overlay.put(leafKey(next++), leaf(transactions));
@@ -81,7 +81,7 @@ public final class TransactionWindow {
         int open = Math.addExact(before.open, transactions.size());
         if (periods.endsWith(time, open)) {
             Hash root = new SparseMerkleSet(ids(overlay, periods.openFrom(), next)).root();
-            periods = periods.closed(time, next, root).at(time);
+            periods = periods.closed(time, next, root).withoutExpired(time);
             periods.store(overlay);
             open = 0;
         }
@@ -117,17 +117,17 @@ public final class TransactionWindow {
     }
 
     /** Removes the ids of expired leaves, up to the budget. Returns the first leaf whose ids are still known. */
-    private static long forget(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
-        int budget = Math.addExact(FORGOTTEN_IDS, Math.multiplyExact(2, transactions));
+    private static long pruneExpired(Overlay overlay, Bounds bounds, BlockTime time, int transactions) {
+        int budget = Math.addExact(PRUNED_IDS_PER_BLOCK, Math.multiplyExact(2, transactions));
         long known = bounds.known;
-        for (int forgotten = 0; known < bounds.next && forgotten < budget; known++) {
+        for (int pruned = 0; known < bounds.next && pruned < budget; known++) {
             RecordReader leaf = leaf(overlay, known);
             if (new BlockTime(leaf.number()).compareTo(time) >= 0) {
                 break;
             }
             while (leaf.remaining() > 0) {
                 overlay.delete(knownKey(new TransactionId(leaf.hash())));
-                forgotten++;
+                pruned++;
             }
         }
         return known;
@@ -135,7 +135,7 @@ public final class TransactionWindow {
 
     private static long drop(Overlay overlay, long from, long to) {
         long first = from;
-        for (int dropped = 0; first < to && dropped < DROPPED_LEAVES; dropped++) {
+        for (int dropped = 0; first < to && dropped < MAX_DROPPED_LEAVES; dropped++) {
             overlay.delete(leafKey(first++));
         }
         return first;

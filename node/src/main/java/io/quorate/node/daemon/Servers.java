@@ -8,7 +8,7 @@ import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
 import io.quorate.node.http.HttpLimits;
-import io.quorate.node.http.PortTakenException;
+import io.quorate.node.http.PortInUseException;
 import io.quorate.node.log.StartupLog;
 import io.quorate.node.metrics.MetricsServer;
 import io.quorate.node.p2p.identity.PeerIds;
@@ -117,7 +117,7 @@ final class Servers implements AutoCloseable {
             probe.bind(address);
         } catch (IOException e) {
             throw OperatorException.failure(
-                    Transport.portTaken(e)
+                    Transport.isPortInUse(e)
                             ? name + address.getPort() + " is taken: choose another with " + option
                             : "cannot listen on " + address.getHostString() + " port " + address.getPort() + " ("
                                     + Transport.reason(e) + "): check the address, or choose another with " + option,
@@ -180,7 +180,7 @@ final class Servers implements AutoCloseable {
 
     /** The message names the cause, because a free port can be refused too, such as one below 1024 without root. */
     static OperatorException cannotListen(String port, String option, IOException failure) {
-        String what = failure instanceof PortTakenException ? port + " is taken" : failure.getMessage();
+        String what = failure instanceof PortInUseException ? port + " is taken" : failure.getMessage();
         return OperatorException.failure(what + ": choose another with " + option, failure);
     }
 

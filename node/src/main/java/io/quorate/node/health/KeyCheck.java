@@ -47,7 +47,7 @@ public final class KeyCheck {
                 && held.in(set).isEmpty()
                 && registered
                         .get()
-                        .filter(keys -> set.indexOf(keys.current()).isPresent() && !held.holds(keys.coming()))
+                        .filter(keys -> set.indexOf(keys.current()).isPresent() && !held.holds(keys.forNextSet()))
                         .isPresent();
         long highest = peers.stream()
                 .filter(peer -> peer.validator().isPresent())

@@ -51,7 +51,7 @@ public final class LeaderClocks implements Observer {
     private final Function<Epoch, Optional<ValidatorSet>> sets;
     private final Predicate<PublicKey> self;
     private final InstantSource clock;
-    private final Map<BlockId, Long> times = BoundedMap.ofNewest(BLOCKS);
+    private final Map<BlockId, Long> times = BoundedMap.fifo(BLOCKS);
     private final Map<PublicKey, Deque<Sample>> samples = new TreeMap<>();
 
     private int validators;

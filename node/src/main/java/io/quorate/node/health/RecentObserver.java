@@ -48,7 +48,7 @@ public final class RecentObserver implements Observer {
 
     private Epoch newest = Round.GENESIS.epoch();
     /** When each proposal was first seen; the oldest is forgotten first. Only the replica's thread uses this. */
-    private final Map<BlockId, Long> proposals = BoundedMap.ofNewest(PROPOSALS);
+    private final Map<BlockId, Long> proposals = BoundedMap.fifo(PROPOSALS);
 
     private sealed interface Event {
         Round round();

@@ -13,22 +13,23 @@ import java.util.Set;
  * domain was pointed at this machine still sends its own domain in the header. The IP address that the client connected to is
  * always allowed, since it cannot be rebound.
  *
- * @param more allowed names besides the loopback's; {@code *} allows any
+ * @param allowed allowed names besides the loopback's; {@code *} allows any
  */
-public record HostNames(Set<String> more) {
+public record HostNames(Set<String> allowed) {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1");
     private static final String ANY = "*";
 
     /** Copies the set. */
     public HostNames {
-        more = Set.copyOf(more);
+        allowed = Set.copyOf(allowed);
     }
 
     /** Whether the request's Host header is allowed. */
     public boolean allow(HttpHead head) {
         return isOwn(head)
                 || host(head)
-                        .filter(host -> more.contains(ANY) || more.stream().anyMatch(host::equalsIgnoreCase))
+                        .filter(host ->
+                                allowed.contains(ANY) || allowed.stream().anyMatch(host::equalsIgnoreCase))
                         .isPresent();
     }
 

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Handles one HTTP connection. Requests are served one at a time; the next is not read before the response is written.
  *
  * <pre>
- *   IDLE --head--> RECEIVING --last of the body--> ANSWERING --written--> IDLE
+ *   IDLE --head--> RECEIVING --last of the body--> RESPONDING --written--> IDLE
  *     \________________\__refused__> DRAINING --rest of the body, or 1 s--> closed
  *                       \__asks for a WebSocket--> a {@link SocketConnection} takes its place
  * </pre>
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     private static final byte[] NEW_LINE = {'\n'};
-    private static final Duration DRAIN = Duration.ofSeconds(1);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     /** Request bodies up to this length are accepted even when the memory budget is used up. */
     private static final int FREE_BYTES = 4_096;
@@ -65,7 +65,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private enum State {
         IDLE,
         RECEIVING,
-        ANSWERING,
+        RESPONDING,
         DRAINING
     }
 
@@ -101,7 +101,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        setDeadline(context, limits.request());
+        setDeadline(context, limits.requestTimeout());
     }
 
     @Override
@@ -115,7 +115,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
         if (message.decoderResult().isFailure() && state != State.DRAINING) {
-            refuse(context, HttpAnswer.text(HttpResponseStatus.BAD_REQUEST, "this is not HTTP/1.1 within its limits"));
+            refuse(context, HttpAnswer.text(HttpResponseStatus.BAD_REQUEST, "malformed or oversized HTTP request"));
             close(context);
             return;
         }
@@ -131,8 +131,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest request) {
-        setDeadline(context, limits.request());
-        slot.use(true);
+        setDeadline(context, limits.requestTimeout());
+        slot.setInUse(true);
         state = State.RECEIVING;
         keepAlive = HttpUtil.isKeepAlive(request);
         String uri = request.uri();
@@ -158,7 +158,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private HttpAnswer tooLong() {
         return HttpAnswer.text(
-                HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "a body has at most " + limits.bodyBytes() + " bytes");
+                HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
+                "request body exceeds the limit of " + limits.bodyBytes() + " bytes");
     }
 
     private void receive(ChannelHandlerContext context, HttpContent content) {
@@ -168,15 +169,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             refuse(context, tooLong());
             return;
         }
-        if (!share.take(length)) {
-            refuse(context, HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many requests at a time"));
+        if (!share.tryReserve(length)) {
+            refuse(
+                    context,
+                    HttpAnswer.text(
+                            HttpResponseStatus.SERVICE_UNAVAILABLE, "too many concurrent requests: retry later"));
             return;
         }
         byte[] bytes = new byte[length];
         part.readBytes(bytes);
         body.writeBytes(bytes);
         if (content instanceof LastHttpContent && head != null) {
-            Optional<SocketService> socket = asksForSocket(head) ? service.socket(head) : Optional.empty();
+            Optional<SocketService> socket = isWebSocketUpgrade(head) ? service.socket(head) : Optional.empty();
             if (socket.isPresent()) {
                 upgrade(context, head, socket.get());
             } else {
@@ -185,7 +189,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private static boolean asksForSocket(HttpHead head) {
+    private static boolean isWebSocketUpgrade(HttpHead head) {
         return head.headers().containsValue(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
     }
 
@@ -198,7 +202,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         if (!requestHead.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_VERSION).equals(VERSIONS)) {
             refuse(
                     context,
-                    HttpAnswer.text(HttpResponseStatus.UPGRADE_REQUIRED, "WebSockets are served in version 13 only")
+                    HttpAnswer.text(HttpResponseStatus.UPGRADE_REQUIRED, "unsupported WebSocket version: use 13")
                             .with("Sec-WebSocket-Version", WebSocketVersion.V13.toHttpHeaderValue()));
             close(context);
             return;
@@ -206,7 +210,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         SocketConnection connection = SocketConnection.reserve(
                 context.channel(), slot.from(), limits.sockets(), sockets, budget.share(FREE_SOCKET_BYTES));
         if (connection == null) {
-            refuse(context, HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many WebSockets at a time"));
+            refuse(context, HttpAnswer.text(HttpResponseStatus.SERVICE_UNAVAILABLE, "too many WebSocket connections"));
             close(context);
             return;
         }
@@ -235,7 +239,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             // The codec rejects malformed heads by exceptions. The reserved slot must be released then.
             LOG.debug("WebSocket handshake with {} failed", context.channel().remoteAddress(), e);
             connection.releaseSlot();
-            refuse(context, HttpAnswer.text(HttpResponseStatus.BAD_REQUEST, "this is no WebSocket handshake"));
+            refuse(context, HttpAnswer.text(HttpResponseStatus.BAD_REQUEST, "invalid WebSocket handshake"));
             close(context);
             return;
         }
@@ -244,9 +248,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void serve(ChannelHandlerContext context, HttpHead requestHead) {
-        state = State.ANSWERING;
+        state = State.RESPONDING;
         ReadGate.want(context.channel(), false);
-        setDeadline(context, limits.answer());
+        setDeadline(context, limits.responseTimeout());
         byte[] bytes = body.toByteArray();
         body = new ByteArrayOutputStream(0);
         // The body counts against the budget until the service is done, even if the client disconnects before.
@@ -258,8 +262,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         var unused = service.serve(requestHead, bytes).whenComplete((answer, failure) -> {
             HttpAnswer sent = answer;
             if (sent == null) {
-                LOG.error("{} was not answered", request, failure);
-                sent = HttpAnswer.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "an internal error");
+                LOG.error("{} failed", request, failure);
+                sent = HttpAnswer.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "internal server error");
             }
             HttpAnswer done = sent;
             serving.close();
@@ -274,7 +278,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void write(ChannelHandlerContext context, HttpAnswer answer) {
         if (!context.channel().isActive()) {
-            answer.finished().run(); // to write it would cost a copy, and a caller can leave any number of requests
+            answer.finished().run(); // to write it would cost a copy, and a caller can abandon any number of requests
             return;
         }
         keepAlive &= !draining.getAsBoolean();
@@ -285,8 +289,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 return;
             }
             state = State.IDLE;
-            slot.use(false);
-            setDeadline(context, limits.idle());
+            slot.setInUse(false);
+            setDeadline(context, limits.idleTimeout());
             ReadGate.want(context.channel(), true);
         });
     }
@@ -294,7 +298,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private void refuse(ChannelHandlerContext context, HttpAnswer answer) {
         discardBody();
         state = State.DRAINING;
-        setDeadline(context, DRAIN);
+        setDeadline(context, DRAIN_TIMEOUT);
         var unused = context.writeAndFlush(response(answer, false)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 

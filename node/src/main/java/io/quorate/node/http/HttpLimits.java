@@ -7,20 +7,20 @@ import java.time.Duration;
  * Limits of an {@link HttpServer}.
  *
  * @param bodyBytes maximum length of a request body
- * @param heldBytesInAll maximum number of bytes buffered for all clients together: see {@link ByteBudget}
+ * @param totalBufferedBytes maximum number of bytes buffered for all clients together: see {@link ByteBudget}
  * @param connections maximum number of connections; {@link SlotPool} shares them among clients
- * @param idle timeout for the next request on an open connection
- * @param request timeout for receiving the first request's head, and for receiving any request after its head
- * @param answer timeout for computing the response and sending it
+ * @param idleTimeout timeout for the next request on an open connection
+ * @param requestTimeout timeout for receiving the first request's head, and for receiving any request after its head
+ * @param responseTimeout timeout for computing the response and sending it
  * @param sockets limits of WebSockets
  */
 public record HttpLimits(
         int bodyBytes,
-        long heldBytesInAll,
+        long totalBufferedBytes,
         int connections,
-        Duration idle,
-        Duration request,
-        Duration answer,
+        Duration idleTimeout,
+        Duration requestTimeout,
+        Duration responseTimeout,
         SocketLimits sockets) {
     /** 1 MiB per body and 64 MiB in all; 1,000 connections; timeouts of 60 s, 10 s and 90 s. */
     public static final HttpLimits DEFAULT = new HttpLimits(
@@ -34,18 +34,32 @@ public record HttpLimits(
 
     /** Limits with the default ones for WebSockets. */
     public HttpLimits(
-            int bodyBytes, long heldBytesInAll, int connections, Duration idle, Duration request, Duration answer) {
-        this(bodyBytes, heldBytesInAll, connections, idle, request, answer, SocketLimits.DEFAULT);
+            int bodyBytes,
+            long totalBufferedBytes,
+            int connections,
+            Duration idleTimeout,
+            Duration requestTimeout,
+            Duration responseTimeout) {
+        this(
+                bodyBytes,
+                totalBufferedBytes,
+                connections,
+                idleTimeout,
+                requestTimeout,
+                responseTimeout,
+                SocketLimits.DEFAULT);
     }
 
     /** A copy with another number of connections. */
     public HttpLimits withConnections(int other) {
-        return new HttpLimits(bodyBytes, heldBytesInAll, other, idle, request, answer, sockets);
+        return new HttpLimits(
+                bodyBytes, totalBufferedBytes, other, idleTimeout, requestTimeout, responseTimeout, sockets);
     }
 
     /** A copy with other limits of WebSockets. */
     public HttpLimits withSockets(SocketLimits other) {
-        return new HttpLimits(bodyBytes, heldBytesInAll, connections, idle, request, answer, other);
+        return new HttpLimits(
+                bodyBytes, totalBufferedBytes, connections, idleTimeout, requestTimeout, responseTimeout, other);
     }
 
     /**
@@ -54,10 +68,11 @@ public record HttpLimits(
      * @throws IllegalArgumentException if one is not positive
      */
     public HttpLimits {
-        if (bodyBytes < 1 || heldBytesInAll < bodyBytes || connections < 1) {
-            throw new IllegalArgumentException("HTTP limits must be at least 1, and heldBytesInAll at least bodyBytes");
+        if (bodyBytes < 1 || totalBufferedBytes < bodyBytes || connections < 1) {
+            throw new IllegalArgumentException(
+                    "HTTP limits must be at least 1, and totalBufferedBytes at least bodyBytes");
         }
-        for (Duration duration : new Duration[] {idle, request, answer}) {
+        for (Duration duration : new Duration[] {idleTimeout, requestTimeout, responseTimeout}) {
             if (duration.isZero() || duration.isNegative()) {
                 throw new IllegalArgumentException("HTTP timeouts must be positive");
             }

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 /** An HTTP/1.1 server: accepts connections up to a limit and serves each by an {@link HttpConnection}. Thread-safe. */
 public final class HttpServer implements AutoCloseable {
     /** Maximum number of sockets that wait for a slot, or are being closed. */
-    private static final int WITHOUT_SLOT = 128;
+    private static final int MAX_PENDING_SOCKETS = 128;
 
     /** Not epoll: it closes the channel when a client half-closes after its request, before the response is sent. */
     private static final Transport TRANSPORT = Transport.NIO;
@@ -47,7 +47,7 @@ public final class HttpServer implements AutoCloseable {
      */
     private static final int READ_BYTES = 2_048;
 
-    /** Time for a caller on another machine to read its last answer after the connection has ended. */
+    /** Time for a caller on another machine to read its last response after the connection has ended. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
     /** Without a limit the kernel holds megabytes for each connection, in each direction. Linux doubles this number. */
@@ -78,7 +78,7 @@ public final class HttpServer implements AutoCloseable {
     /** A running server and the address it listens on. */
     public record Listening(HttpServer server, ChannelGroup listeners, InetSocketAddress address)
             implements AutoCloseable {
-        /** From now on the server closes each connection after its next answer, so that clients connect elsewhere. */
+        /** From now on the server closes each connection after its next response, so that clients connect elsewhere. */
         public void drain() {
             server.isDraining = true;
         }
@@ -100,19 +100,19 @@ public final class HttpServer implements AutoCloseable {
      * @param name prefix of its thread names
      * @param threads number of I/O threads
      * @param bind port 0 picks any free port
-     * @throws PortTakenException if the port is in use
+     * @throws PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason; the message is for the operator
      */
     public static Listening start(
             String name, int threads, InetSocketAddress bind, HttpLimits limits, HttpService service)
             throws IOException {
-        return start(name, threads, bind, limits, new ByteBudget(limits.heldBytesInAll()), service);
+        return start(name, threads, bind, limits, new ByteBudget(limits.totalBufferedBytes()), service);
     }
 
     /**
      * Starts a server whose byte budget the service uses too, for its responses.
      *
-     * @throws PortTakenException if the port is in use
+     * @throws PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason; the message is for the operator
      */
     public static Listening start(
@@ -122,7 +122,8 @@ public final class HttpServer implements AutoCloseable {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(server.loops)
                 .channel(TRANSPORT.listening())
-                .handler(new AcceptLimit(limits.connections() + WITHOUT_SLOT).after(new AcceptGate(server.reading)))
+                .handler(new AcceptLimit(limits.connections() + MAX_PENDING_SOCKETS)
+                        .after(new AcceptGate(server.reading)))
                 .option(ChannelOption.SO_BACKLOG, 512)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES) // connections inherit it before their first byte
@@ -139,8 +140,8 @@ public final class HttpServer implements AutoCloseable {
             String reason = Transport.reason(cause);
             String message =
                     "cannot listen on " + bind.getHostString() + " port " + bind.getPort() + " (" + reason + ")";
-            boolean taken = Transport.portTaken(cause);
-            throw taken ? new PortTakenException(message, cause) : new IOException(message, cause);
+            boolean taken = Transport.isPortInUse(cause);
+            throw taken ? new PortInUseException(message, cause) : new IOException(message, cause);
         }
         InetSocketAddress address = (InetSocketAddress) bound.channel().localAddress();
         ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -151,9 +152,9 @@ public final class HttpServer implements AutoCloseable {
                     bootstrap.bind(NetUtil.LOCALHOST6, address.getPort()).awaitUninterruptibly();
             if (second.isSuccess()) {
                 listeners.add(second.channel());
-            } else if (bind.getPort() != 0 && Transport.portTaken(second.cause())) {
+            } else if (bind.getPort() != 0 && Transport.isPortInUse(second.cause())) {
                 server.close(); // or the other program would get calls and tokens that are meant for this one
-                throw new PortTakenException("port " + bind.getPort() + " of ::1 is in use", second.cause());
+                throw new PortInUseException("port " + bind.getPort() + " of ::1 is in use", second.cause());
             }
         }
         server.connections.addAll(listeners);
@@ -167,7 +168,7 @@ public final class HttpServer implements AutoCloseable {
                 // The address is null if the client has disconnected already.
                 Optional<SlotPool.Slot> slot = Optional.ofNullable(channel.remoteAddress())
                         .map(address -> Origin.of(address.getAddress()))
-                        .flatMap(from -> slots.take(from, () -> LingeringClose.closeNow(channel)));
+                        .flatMap(from -> slots.tryAcquire(from, () -> LingeringClose.closeNow(channel)));
                 if (slot.isEmpty()) {
                     var unused = channel.close();
                     return;
@@ -178,8 +179,8 @@ public final class HttpServer implements AutoCloseable {
                 HttpDecoderConfig decoding = new HttpDecoderConfig()
                         .setMaxInitialLineLength(MAX_LINE_BYTES)
                         .setMaxHeaderSize(MAX_HEADER_BYTES)
-                        .setHeadersFactory(new FewHeaders())
-                        .setTrailersFactory(new FewHeaders())
+                        .setHeadersFactory(new BoundedHeadersFactory())
+                        .setTrailersFactory(new BoundedHeadersFactory())
                         .setMaxChunkSize(CHUNK_BYTES);
                 if (!slot.get().from().equals(Origin.LOOPBACK)) {
                     channel.pipeline()
@@ -199,7 +200,7 @@ public final class HttpServer implements AutoCloseable {
     @Override
     public void close() {
         ChannelGroupFuture closed = connections.newCloseFuture();
-        connections.stream().filter(Channel::isOpen).forEach(LingeringClose::closePlainly);
+        connections.stream().filter(Channel::isOpen).forEach(LingeringClose::closeGracefully);
         closed.awaitUninterruptibly(1, TimeUnit.SECONDS);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
     }

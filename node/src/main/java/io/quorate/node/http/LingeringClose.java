@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how long the kernel keeps the answers of a closed connection. After a plain close it keeps them for minutes if the
- * caller does not read, and no limit on connections counts that socket any more.
+ * Limits how long the kernel keeps the unsent responses of a closed connection. After a plain close it keeps them for
+ * minutes if the caller does not read, and no limit on connections counts that socket any more.
  *
- * <p>So a connection is closed in two steps. First its output ends, and the later handlers see it as inactive. It keeps its
- * slot while the caller reads. Then it is reset, which drops the rest.
+ * <p>So a connection is closed in two steps. First its output ends, and the later handlers see it as inactive. It keeps
+ * its slot while the caller reads. Then it is reset, which drops the rest.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the connection is closed in any case
 final class LingeringClose extends ChannelDuplexHandler {
@@ -26,7 +26,7 @@ final class LingeringClose extends ChannelDuplexHandler {
     private boolean lingering;
 
     /**
-     * Creates the handler, which stands before all that decode.
+     * Creates the handler, which must precede all decoders in the pipeline.
      *
      * @param linger time for the caller to read the rest
      * @param onEnded called when that time begins
@@ -43,7 +43,7 @@ final class LingeringClose extends ChannelDuplexHandler {
     }
 
     /** Closes a channel at once, and lets the kernel send the rest. For a server that stops. Any thread. */
-    static void closePlainly(Channel channel) {
+    static void closeGracefully(Channel channel) {
         channel.eventLoop().execute(() -> {
             if (channel.isActive()) {
                 channel.config().setOption(ChannelOption.SO_LINGER, -1);

@@ -28,7 +28,7 @@ final class QueuedBytes {
             synchronized (this) {
                 Optional<QueuedBytes> longest = longest();
                 while (bytes.get() > limit && longest.isPresent()) {
-                    longest.get().cutOff();
+                    longest.get().evict();
                     longest = longest();
                 }
             }
@@ -42,7 +42,7 @@ final class QueuedBytes {
     private final Total total;
     private final int limit;
     private final Runnable onLimit;
-    private final Runnable onCutOff;
+    private final Runnable onEvicted;
     private final AtomicLong bytes = new AtomicLong();
     /** Whether this queue no longer counts in the total. Guarded by this, as are changes of the queue. */
     private boolean uncounted;
@@ -52,13 +52,13 @@ final class QueuedBytes {
      *
      * @param limit maximum length of this queue
      * @param onLimit called when the queue would exceed its limit; must end the connection
-     * @param onCutOff called once when the client must be disconnected at once
+     * @param onEvicted called once when the client must be disconnected at once
      */
-    QueuedBytes(Total total, int limit, Runnable onLimit, Runnable onCutOff) {
+    QueuedBytes(Total total, int limit, Runnable onLimit, Runnable onEvicted) {
         this.total = total;
         this.limit = limit;
         this.onLimit = onLimit;
-        this.onCutOff = onCutOff;
+        this.onEvicted = onEvicted;
     }
 
     /** Lets the client be disconnected if its queue is the longest. */
@@ -109,7 +109,7 @@ final class QueuedBytes {
     }
 
     /** Disconnects the client. Its bytes no longer count in the total, though it takes a moment to free them. */
-    void cutOff() {
+    void evict() {
         close();
         synchronized (this) {
             if (uncounted) {
@@ -118,6 +118,6 @@ final class QueuedBytes {
             uncounted = true;
             total.bytes.addAndGet(-bytes.get());
         }
-        onCutOff.run();
+        onEvicted.run();
     }
 }

@@ -59,7 +59,7 @@ public final class SlotPool {
         private int slots;
     }
 
-    /** A slot in use by one client. A new slot is idle until {@link #use} is called. */
+    /** A slot in use by one client. A new slot is idle until {@link #setInUse} is called. */
     public final class Slot {
         private final Origin from;
         private final boolean local;
@@ -85,8 +85,8 @@ public final class SlotPool {
         }
 
         /** Marks the slot as in use or idle from now on. */
-        public void use(boolean now) {
-            enter(now ? State.IN_USE : State.IDLE);
+        public void setInUse(boolean inUse) {
+            enter(inUse ? State.IN_USE : State.IDLE);
         }
 
         /** Marks the slot as one whose resource will never be used again, but is not free yet. */
@@ -111,7 +111,7 @@ public final class SlotPool {
             }
         }
 
-        private boolean goesBefore(Slot other) {
+        private boolean isEvictedBefore(Slot other) {
             if (network.slots != other.network.slots) {
                 return network.slots > other.network.slots;
             }
@@ -127,7 +127,7 @@ public final class SlotPool {
      *
      * @param close called when the slot is evicted; must close the resource and return at once
      */
-    public Optional<Slot> take(Origin from, Runnable close) {
+    public Optional<Slot> tryAcquire(Origin from, Runnable close) {
         Slot slot;
         Optional<Slot> victim = Optional.empty();
         synchronized (this) {
@@ -165,7 +165,7 @@ public final class SlotPool {
     private Optional<Slot> first(Predicate<Slot> candidate) {
         Slot first = null;
         for (Slot slot : taken) {
-            if (candidate.test(slot) && (first == null || slot.goesBefore(first))) {
+            if (candidate.test(slot) && (first == null || slot.isEvictedBefore(first))) {
                 first = slot;
             }
         }

@@ -57,7 +57,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     /** The resources that all WebSockets of a server share. */
     record Shared(SlotPool slots, QueuedBytes.Total queued) {
         Shared(SocketLimits limits) {
-            this(new SlotPool(limits.sockets(), System::nanoTime), new QueuedBytes.Total(limits.queueBytesInAll()));
+            this(new SlotPool(limits.sockets(), System::nanoTime), new QueuedBytes.Total(limits.totalQueueBytes()));
         }
     }
 
@@ -67,7 +67,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private final ByteBudget.Share incoming;
 
     private final QueuedBytes queued;
-    /** Writes that wait for the event loop. They are kept here, so that a cut-off frees them however busy the loop is. */
+    /** Writes that wait for the event loop. They are kept here, so that an eviction frees them however busy the loop is. */
     private final Queue<Runnable> unsent = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -96,7 +96,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private SocketConnection(Channel channel, SocketLimits limits, Shared shared, ByteBudget.Share incoming) {
         this.channel = channel;
         this.limits = limits;
-        this.queued = new QueuedBytes(shared.queued(), limits.queueBytes(), this::tooSlow, this::cutOff);
+        this.queued = new QueuedBytes(shared.queued(), limits.queueBytes(), this::tooSlow, this::evict);
         this.incoming = incoming;
     }
 
@@ -105,12 +105,13 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
             Channel channel, Origin from, SocketLimits limits, Shared shared, ByteBudget.Share incoming) {
         SocketConnection connection = new SocketConnection(channel, limits, shared, incoming);
         Optional<SlotPool.Slot> slot = shared.slots()
-                .take(
+                .tryAcquire(
                         from,
                         () -> connection.close(
-                                WebSocketCloseStatus.TRY_AGAIN_LATER.code(), "others need a place, and you have most"));
+                                WebSocketCloseStatus.TRY_AGAIN_LATER.code(),
+                                "connection limit reached: evicted for another client"));
         // Always in use: a quiet subscriber must not lose its slot to another socket of the same client.
-        slot.ifPresent(reserved -> reserved.use(true));
+        slot.ifPresent(reserved -> reserved.setInUse(true));
         connection.slot = slot;
         return slot.isPresent() ? connection : null;
     }
@@ -136,7 +137,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         pipeline.addLast(new Utf8FrameValidator(false)).addLast(this);
         if (channel.isActive()) {
             queued.open();
-            pings = every(limits.ping().toMillis(), this::ping);
+            pings = every(limits.pingInterval().toMillis(), this::ping);
             checks = every(Math.max(1, limits.timeout().toMillis() / CHECKS_PER_TIMEOUT), this::checkProgress);
         }
     }
@@ -154,7 +155,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private void ping() {
         if (++unansweredPings > MAX_UNANSWERED_PINGS) {
-            close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "no sign of life");
+            close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "ping timeout");
             return;
         }
         var unused = write(0, PingWebSocketFrame::new, () -> {});
@@ -180,15 +181,15 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     private void checkProgress() {
         controlFrames = 0;
-        ChannelOutboundBuffer leaving = channel.unsafe().outboundBuffer();
-        long progress = leaving == null ? 0 : leaving.currentProgress();
+        ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
+        long progress = outbound == null ? 0 : outbound.currentProgress();
         if (progress != partlyWritten) {
             partlyWritten = progress;
             written.step(); // a long message over a slow connection makes progress in parts
         }
         // operations.md, HTTP: clients that do not read are disconnected
         if (written.isStalled(queued.get() > 0)) {
-            queued.cutOff();
+            queued.evict();
         }
         // While its calls wait, the rest of a message cannot arrive. A pause for its debt is the client's own doing.
         boolean unfinished = inFlight < limits.inFlight() && (unframed > 0 || fragments.size() > 0);
@@ -205,7 +206,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         discarding = true; // nobody would release what is counted later
         queued.close();
         releaseSlot();
-        incoming.give(unframed + fragments.size());
+        incoming.release(unframed + fragments.size());
         unframed = 0;
         fragments = new ByteArrayOutputStream(0);
         for (ScheduledFuture<?> task :
@@ -230,7 +231,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     }
 
     private boolean reserve(int length) {
-        if (discarding || !incoming.take(length)) {
+        if (discarding || !incoming.tryReserve(length)) {
             overloaded();
             return false;
         }
@@ -241,7 +242,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     /** Closes the connection because the budget has no room for received bytes. Later bytes are discarded. */
     private void overloaded() {
         discarding = true;
-        close(WebSocketCloseStatus.TRY_AGAIN_LATER.code(), "the node holds as much as it may: try again later");
+        close(WebSocketCloseStatus.TRY_AGAIN_LATER.code(), "out of buffer memory: retry later");
     }
 
     @Override
@@ -249,14 +250,14 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         unansweredPings = 0;
         long framed = Math.min(unframed, bytesOf(frame));
         unframed -= framed;
-        incoming.give(framed);
+        incoming.release(framed);
         if (closing.get()) {
             return;
         }
         boolean control = frame instanceof PingWebSocketFrame || frame instanceof PongWebSocketFrame;
         if (control && ++controlFrames > MAX_CONTROL_FRAMES) {
             discarding = true;
-            close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "too many pings or pongs: send one a second at most");
+            close(WebSocketCloseStatus.POLICY_VIOLATION.code(), "too many pings or pongs: send at most one per second");
         } else if (frame instanceof PingWebSocketFrame) {
             pong(frame);
         } else if (frame instanceof CloseWebSocketFrame close) {
@@ -284,7 +285,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         byte[] bytes = ByteBufUtil.getBytes(frame.content());
         if (fragments.size() + bytes.length > limits.messageBytes()) {
             tooLong();
-        } else if (!incoming.take(bytes.length)) {
+        } else if (!incoming.tryReserve(bytes.length)) {
             overloaded();
         } else if (frame.isFinalFragment() && fragments.size() == 0) {
             receive(bytes);
@@ -301,7 +302,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private void receive(byte[] message) {
         received.step();
         if (listener == null) {
-            incoming.give(message.length);
+            incoming.release(message.length);
             return;
         }
         if (++inFlight >= limits.inFlight()) {
@@ -312,7 +313,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
     @Override
     public void done(int bytes) {
-        incoming.give(bytes);
+        incoming.release(bytes);
         run(() -> {
             inFlight--;
             ReadGate.want(channel, true);
@@ -349,11 +350,11 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     private void tooSlow() {
         close(
                 WebSocketCloseStatus.POLICY_VIOLATION.code(),
-                "too slow: more than " + limits.queueBytes() + " bytes are queued for you");
+                "too slow: more than " + limits.queueBytes() + " bytes are queued for this connection");
     }
 
     /** Resets the connection without a close frame, which a client that does not read would not see. */
-    private void cutOff() {
+    private void evict() {
         closing.set(true);
         unsent.clear();
         run(this::reset);
@@ -390,7 +391,9 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
     }
 
     private void tooLong() {
-        close(WebSocketCloseStatus.MESSAGE_TOO_BIG.code(), "a message has at most " + limits.messageBytes() + " bytes");
+        close(
+                WebSocketCloseStatus.MESSAGE_TOO_BIG.code(),
+                "message exceeds the limit of " + limits.messageBytes() + " bytes");
     }
 
     private void end() {
@@ -430,7 +433,7 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
         if (cause instanceof TooLongFrameException) {
             tooLong();
         } else if (cause instanceof CorruptedWebSocketFrameException corrupted) {
-            close(corrupted.closeStatus().code(), "this is not WebSocket");
+            close(corrupted.closeStatus().code(), "malformed WebSocket frame");
         } else {
             LOG.debug("connection with {} failed", channel.remoteAddress(), cause);
             var unused = context.close();

@@ -8,18 +8,18 @@ import java.time.Duration;
  * @param messageBytes maximum length of a received message
  * @param inFlight maximum number of messages of one connection that are processed at a time; reading pauses at this number
  * @param queueBytes maximum number of bytes queued for one connection; a client that exceeds it is disconnected
- * @param queueBytesInAll the same for all connections together
+ * @param totalQueueBytes the same for all connections together
  * @param sockets maximum number of WebSockets
- * @param ping interval of pings; a client that sends nothing for more than three of them is disconnected
+ * @param pingInterval interval of pings; a client that sends nothing for more than three of them is disconnected
  * @param timeout a client is disconnected when it reads nothing of its queue, or does not complete a message, for this long
  */
 public record SocketLimits(
         int messageBytes,
         int inFlight,
         int queueBytes,
-        long queueBytesInAll,
+        long totalQueueBytes,
         int sockets,
-        Duration ping,
+        Duration pingInterval,
         Duration timeout) {
     /**
      * 1 MiB per message, 16 in flight; 4 MiB queued per connection and 64 MiB in all; 500 connections; pings every 20 s, timeout
@@ -35,14 +35,14 @@ public record SocketLimits(
      */
     public SocketLimits {
         boolean positive = messageBytes > 0 && inFlight > 0 && queueBytes > 0 && sockets > 0;
-        if (!positive || queueBytesInAll < queueBytes || ping.toMillis() < 1 || timeout.toMillis() < 1) {
+        if (!positive || totalQueueBytes < queueBytes || pingInterval.toMillis() < 1 || timeout.toMillis() < 1) {
             throw new IllegalArgumentException(
-                    "WebSocket limits must be at least 1, and queueBytesInAll at least queueBytes");
+                    "WebSocket limits must be at least 1, and totalQueueBytes at least queueBytes");
         }
     }
 
     /** A copy with another timeout. */
     public SocketLimits withTimeout(Duration other) {
-        return new SocketLimits(messageBytes, inFlight, queueBytes, queueBytesInAll, sockets, ping, other);
+        return new SocketLimits(messageBytes, inFlight, queueBytes, totalQueueBytes, sockets, pingInterval, other);
     }
 }

@@ -10,18 +10,18 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 
     private final int limit;
 
-    private BoundedMap(int limit, boolean byUse) {
-        super(16, LOAD_FACTOR, byUse);
+    private BoundedMap(int limit, boolean accessOrder) {
+        super(16, LOAD_FACTOR, accessOrder);
         this.limit = limit;
     }
 
     /** A map that evicts the entry inserted first. */
-    public static <K, V> Map<K, V> ofNewest(int limit) {
+    public static <K, V> Map<K, V> fifo(int limit) {
         return new BoundedMap<>(limit, false);
     }
 
     /** A map that evicts the least recently used entry. */
-    public static <K, V> Map<K, V> ofLastUsed(int limit) {
+    public static <K, V> Map<K, V> lru(int limit) {
         return new BoundedMap<>(limit, true);
     }
 

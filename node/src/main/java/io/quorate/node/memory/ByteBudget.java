@@ -8,7 +8,7 @@ import java.util.Optional;
  */
 public final class ByteBudget {
     private final long limit;
-    private final Optional<Share> ofParent;
+    private final Optional<Share> parentShare;
     private long used;
 
     /**
@@ -21,12 +21,12 @@ public final class ByteBudget {
         this(limit, Optional.empty());
     }
 
-    private ByteBudget(long limit, Optional<Share> ofParent) {
+    private ByteBudget(long limit, Optional<Share> parentShare) {
         if (limit < 0) {
             throw new IllegalArgumentException("a byte budget must not be negative");
         }
         this.limit = limit;
-        this.ofParent = ofParent;
+        this.parentShare = parentShare;
     }
 
     /** Creates a budget of at most {@code max} bytes. All but its first {@code free} bytes count in this one, too. */
@@ -40,26 +40,27 @@ public final class ByteBudget {
     }
 
     /** Reserves bytes. Returns false and reserves nothing if too few are left. */
-    public synchronized boolean take(long bytes) {
-        if (bytes > limit - used || (ofParent.isPresent() && !ofParent.get().take(bytes))) {
+    public synchronized boolean tryReserve(long bytes) {
+        if (bytes > limit - used
+                || (parentShare.isPresent() && !parentShare.get().tryReserve(bytes))) {
             return false;
         }
         used += bytes;
         return true;
     }
 
-    /** Returns bytes that were taken. */
-    public synchronized void give(long bytes) {
+    /** Releases reserved bytes. */
+    public synchronized void release(long bytes) {
         used -= bytes;
-        ofParent.ifPresent(share -> share.give(bytes));
+        parentShare.ifPresent(share -> share.release(bytes));
     }
 
-    /** Takes or returns bytes so that this many are in use; false if too few are left. For a budget with one user. */
+    /** Reserves or releases bytes so that this many are in use; false if too few are left. For a budget with one user. */
     public synchronized boolean resize(long bytes) {
         if (bytes > used) {
-            return take(bytes - used);
+            return tryReserve(bytes - used);
         }
-        give(used - bytes);
+        release(used - bytes);
         return true;
     }
 
@@ -76,7 +77,7 @@ public final class ByteBudget {
     /** The bytes in use for one purpose, such as one request. Closing a share returns all of them. Thread-safe. */
     public final class Share implements AutoCloseable {
         private final long free;
-        private long taken;
+        private long reserved;
         private boolean closed;
 
         private Share(long free) {
@@ -84,26 +85,26 @@ public final class ByteBudget {
         }
 
         /** Reserves bytes. Returns false and reserves nothing if the budget has too few left or the share is closed. */
-        public synchronized boolean take(long bytes) {
+        public synchronized boolean tryReserve(long bytes) {
             if (closed) {
                 return false;
             }
-            long more = charged(taken + bytes) - charged(taken);
-            if (more > 0 && !ByteBudget.this.take(more)) {
+            long more = charged(reserved + bytes) - charged(reserved);
+            if (more > 0 && !ByteBudget.this.tryReserve(more)) {
                 return false;
             }
-            taken += bytes;
+            reserved += bytes;
             return true;
         }
 
-        /** Returns bytes to the budget, at most as many as were taken. */
-        public synchronized void give(long bytes) {
-            long less = Math.min(bytes, taken);
-            long uncharged = charged(taken) - charged(taken - less);
+        /** Returns bytes to the budget, at most as many as were reserved. */
+        public synchronized void release(long bytes) {
+            long less = Math.min(bytes, reserved);
+            long uncharged = charged(reserved) - charged(reserved - less);
             if (uncharged > 0) {
-                ByteBudget.this.give(uncharged);
+                ByteBudget.this.release(uncharged);
             }
-            taken -= less;
+            reserved -= less;
         }
 
         private long charged(long bytes) {
@@ -112,7 +113,7 @@ public final class ByteBudget {
 
         @Override
         public synchronized void close() {
-            give(taken);
+            release(reserved);
             closed = true;
         }
     }

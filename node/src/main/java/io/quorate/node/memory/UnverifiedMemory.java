@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The one budget for all that a node holds of others before it has verified and used it (network.md, Memory).
+ * The one budget for all inbound data that a node has not verified and processed yet (network.md, Memory).
  *
  * <p>Each holder has a reserve, so that no flood of one kind starves another. Beyond their reserves all holders share
  * what is left. A holder that gets no more drops its own data, by its own policy. Thread-safe.
@@ -28,11 +28,11 @@ public final class UnverifiedMemory {
         /** Their transactions and blocks, which must not displace proposals. */
         TRUSTED_BULK(32, 32),
         NEXT_EPOCH(10, 24),
-        STRANGERS_BLOCKS(12, 32),
-        STRANGERS_MESSAGES(6, 16),
-        STRANGERS_TRANSACTIONS(6, 16),
+        UNTRUSTED_BLOCKS(12, 32),
+        UNTRUSTED_MESSAGES(6, 16),
+        UNTRUSTED_TRANSACTIONS(6, 16),
         /** Messages of strangers from their verification until the replica takes them. */
-        STRANGERS_INBOX(6, 16),
+        UNTRUSTED_INBOX(6, 16),
         /** Requests until they are answered, and their answers until they are sent. */
         RPC(16, 64);
 
@@ -53,19 +53,22 @@ public final class UnverifiedMemory {
     private final Map<Holder, ByteBudget> parts = new EnumMap<>(Holder.class);
 
     private final ByteBudget shared = new ByteBudget(SHARED_BYTES);
-    private final long reserveForABlock;
+    private final long blockReserve;
 
     /** Creates the unused budget of a chain whose blocks have up to {@code blockBytes}. */
     public UnverifiedMemory(int blockBytes) {
-        this.reserveForABlock = (long) BLOCK_FACTOR * blockBytes;
+        this.blockReserve = (long) BLOCK_FACTOR * blockBytes;
         for (Holder holder : Holder.values()) {
             parts.put(holder, shared.part(reserve(holder), holder.limit));
         }
     }
 
-    /** The bytes that a holder always gets. They hold a full block, or else a flood could keep that block out for good. */
+    /**
+     * The bytes that a holder always gets. They hold a full block, or else a flood could keep that block out
+     * indefinitely.
+     */
     public long reserve(Holder holder) {
-        return Math.min(holder.limit, Math.max(holder.reserve, reserveForABlock));
+        return Math.min(holder.limit, Math.max(holder.reserve, blockReserve));
     }
 
     /**

@@ -51,9 +51,9 @@ public final class MetricsObserver implements Observer {
     private final Names names;
 
     private final NavigableMap<Round, RoundVotes> rounds = new TreeMap<>();
-    private final Map<BlockId, Long> proposals = BoundedMap.ofNewest(MAX_PROPOSALS);
-    private final Map<TransactionId, Long> submissions = BoundedMap.ofNewest(MAX_TRANSACTIONS);
-    private final Map<Fault, Long> faults = BoundedMap.ofNewest(MAX_FAULTS);
+    private final Map<BlockId, Long> proposals = BoundedMap.fifo(MAX_PROPOSALS);
+    private final Map<TransactionId, Long> submissions = BoundedMap.fifo(MAX_TRANSACTIONS);
+    private final Map<Fault, Long> faults = BoundedMap.fifo(MAX_FAULTS);
     private long enteredAt;
     private Optional<Round> current = Optional.empty();
     private long lastFinality;

@@ -8,7 +8,7 @@ import io.quorate.node.http.HttpHead;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.http.HttpServer;
 import io.quorate.node.http.HttpService;
-import io.quorate.node.http.PortTakenException;
+import io.quorate.node.http.PortInUseException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ public final class MetricsServer implements AutoCloseable {
      * Starts a server at exactly this address.
      *
      * @param shedding the number by which the share of other machines is divided now
-     * @throws PortTakenException if the port is in use
+     * @throws PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
     public static MetricsServer start(InetSocketAddress bind, Supplier<String> scrape, IntSupplier shedding)
@@ -76,7 +76,7 @@ public final class MetricsServer implements AutoCloseable {
      * Starts a server on the first free port from this one on, so that several nodes on one machine can use the default.
      * {@link #address()} returns the port.
      *
-     * @throws PortTakenException if none of the next {@value #PORTS_TRIED} is free
+     * @throws PortInUseException if none of the next {@value #PORTS_TRIED} is free
      * @throws IOException if it cannot listen there for another reason
      */
     public static MetricsServer startFrom(InetSocketAddress first, Supplier<String> scrape, IntSupplier shedding)
@@ -84,7 +84,7 @@ public final class MetricsServer implements AutoCloseable {
         for (int port = first.getPort(); ; port++) {
             try {
                 return start(new InetSocketAddress(first.getAddress(), port), scrape, shedding);
-            } catch (PortTakenException e) {
+            } catch (PortInUseException e) {
                 if (port == 65_535 || port >= first.getPort() + PORTS_TRIED) {
                     throw e;
                 }

@@ -271,7 +271,7 @@ final class Connector implements AutoCloseable {
         }
         Throwable cause = bind.cause();
         String reason = Transport.reason(cause);
-        if (Transport.portTaken(cause)) {
+        if (Transport.isPortInUse(cause)) {
             throw new IOException("port " + address.getPort() + " is taken: choose another with --port", cause);
         }
         throw new IOException(

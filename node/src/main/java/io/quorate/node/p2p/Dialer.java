@@ -77,7 +77,7 @@ final class Dialer {
     /**
      * When dialling a site failed last. Anybody can make up peers at any site, so a node must not dial each of them there.
      */
-    private final Map<Site, Long> failedSites = BoundedMap.ofNewest(MAX_FAILED_SITES);
+    private final Map<Site, Long> failedSites = BoundedMap.fifo(MAX_FAILED_SITES);
 
     /** An address without its peer id. Unlike a {@link Multiaddr} it checks nothing, so it is cheap to make. */
     private record Site(Multiaddr.Protocol protocol, String host, int port) {

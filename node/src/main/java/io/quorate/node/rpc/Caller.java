@@ -42,7 +42,7 @@ public interface Caller {
 
         @Override
         public boolean tryReserve(int bytes) {
-            return share.take(bytes);
+            return share.tryReserve(bytes);
         }
     }
 }

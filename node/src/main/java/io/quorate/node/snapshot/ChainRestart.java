@@ -82,7 +82,7 @@ public final class ChainRestart implements AutoCloseable {
                 .map(validator -> queries.validatorOf(validator.key()).orElseThrow())
                 .filter(account -> !account.status().isJailed())
                 .map(account -> new Genesis.Member(
-                        account.name(), account.keys().orElseThrow().coming(), account.account(), account.stake()))
+                        account.name(), account.keys().orElseThrow().forNextSet(), account.account(), account.stake()))
                 .toList();
     }
 

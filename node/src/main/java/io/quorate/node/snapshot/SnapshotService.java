@@ -151,9 +151,9 @@ public final class SnapshotService implements AutoCloseable {
     public void received(PeerId peer, SnapshotMessage message) {
         ByteBudget budget = isTrusted(peer) || network.isNamed(peer) ? ofTrusted : ofUntrusted;
         int bytes = Math.max(MIN_MESSAGE_BYTES, message.content().length);
-        if (budget.take(bytes)) {
+        if (budget.tryReserve(bytes)) {
             thread.execute(() -> {
-                budget.give(bytes);
+                budget.release(bytes);
                 step(Ingress.snapshot(peer, message));
             });
         }

@@ -54,7 +54,7 @@ public record Transport(
         // Netty adds the address to the message of a cause, also if that has none.
         if (message == null || message.startsWith("null: ")) {
             if (cause instanceof NoRouteToHostException) {
-                return "no route to that host";
+                return "no route to host";
             }
             return cause instanceof ClosedChannelException
                     ? "the connection was closed"
@@ -64,7 +64,7 @@ public record Transport(
     }
 
     /** Whether listening failed because the port is in use. Each transport throws another exception class for this. */
-    public static boolean portTaken(Throwable cause) {
+    public static boolean isPortInUse(Throwable cause) {
         return cause instanceof IOException && reason(cause).contains("in use");
     }
 }

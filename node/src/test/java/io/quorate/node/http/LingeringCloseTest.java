@@ -112,7 +112,7 @@ class LingeringCloseTest {
     @Test
     void aServerThatStopsNeitherWaitsNorDropsAnAnswer() throws IOException {
         Channel channel = answered(FOR_EVER);
-        LingeringClose.closePlainly(channel);
+        LingeringClose.closeGracefully(channel);
         channel.closeFuture().syncUninterruptibly();
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
 

@@ -17,12 +17,12 @@ class SlotPoolTest {
 
     private Optional<SlotPool.Slot> take(String from, String name) {
         nanos++;
-        return slots.take(Origin.named(from), () -> evicted.add(name));
+        return slots.tryAcquire(Origin.named(from), () -> evicted.add(name));
     }
 
     private SlotPool.Slot busy(String from, String name) {
         SlotPool.Slot slot = take(from, name).orElseThrow();
-        slot.use(true);
+        slot.setInUse(true);
         return slot;
     }
 
@@ -42,7 +42,7 @@ class SlotPoolTest {
         take("a", "a2");
         take("b", "b0");
         nanos++;
-        once.use(false);
+        once.setInUse(false);
 
         assertThat(take("c", "c0")).isPresent();
         assertThat(evicted).containsExactly("a2");
@@ -76,14 +76,14 @@ class SlotPoolTest {
     void manyHostsOfOneNetworkDoNotKeepOthersOut() {
         SlotPool pool = new SlotPool(20, () -> nanos);
         for (int host = 0; host < 20; host++) {
-            pool.take(host("many", host), () -> evicted.add("many"))
+            pool.tryAcquire(host("many", host), () -> evicted.add("many"))
                     .orElseThrow()
-                    .use(true);
+                    .setInUse(true);
         }
         for (int i = 0; i < 5; i++) {
-            pool.take(Origin.named("other"), () -> evicted.add("other"))
+            pool.tryAcquire(Origin.named("other"), () -> evicted.add("other"))
                     .orElseThrow()
-                    .use(true);
+                    .setInUse(true);
         }
         assertThat(evicted).hasSize(5).containsOnly("many");
     }
@@ -92,13 +92,14 @@ class SlotPoolTest {
     void clientsOnThisMachineHaveATenthToThemselves() {
         SlotPool pool = new SlotPool(20, () -> nanos);
         for (int i = 0; i < 20; i++) {
-            pool.take(host("remote " + i, i), () -> evicted.add("remote"));
+            pool.tryAcquire(host("remote " + i, i), () -> evicted.add("remote"));
         }
         for (int i = 0; i < 2; i++) {
-            assertThat(pool.take(Origin.LOOPBACK, () -> evicted.add("local"))).isPresent();
+            assertThat(pool.tryAcquire(Origin.LOOPBACK, () -> evicted.add("local")))
+                    .isPresent();
         }
         for (int i = 20; i < 60; i++) {
-            pool.take(host("remote " + i, i), () -> evicted.add("remote"));
+            pool.tryAcquire(host("remote " + i, i), () -> evicted.add("remote"));
         }
         assertThat(evicted).containsOnly("remote");
     }

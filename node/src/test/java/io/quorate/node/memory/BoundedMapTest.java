@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 class BoundedMapTest {
     @Test
     void ofNewestEvictsTheFirstInserted() {
-        Map<String, Integer> map = BoundedMap.ofNewest(2);
+        Map<String, Integer> map = BoundedMap.fifo(2);
         fill(map);
         assertThat(map).containsOnlyKeys("b", "c");
     }
 
     @Test
     void ofLastUsedEvictsTheLeastRecentlyUsed() {
-        Map<String, Integer> map = BoundedMap.ofLastUsed(2);
+        Map<String, Integer> map = BoundedMap.lru(2);
         fill(map);
         assertThat(map).containsOnlyKeys("a", "c");
     }

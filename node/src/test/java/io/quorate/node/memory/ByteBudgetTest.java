@@ -9,16 +9,16 @@ class ByteBudgetTest {
     void freeBytesOfAShareAreNotChargedAndTheRestIsLimited() {
         ByteBudget budget = new ByteBudget(100);
         ByteBudget.Share first = budget.share(10);
-        assertThat(first.take(110)).isTrue();
+        assertThat(first.tryReserve(110)).isTrue();
         assertThat(budget.used()).isEqualTo(100);
-        assertThat(first.take(1)).isFalse();
+        assertThat(first.tryReserve(1)).isFalse();
 
         ByteBudget.Share second = budget.share(10);
-        assertThat(second.take(10)).as("free").isTrue();
-        assertThat(second.take(1)).isFalse();
-        first.give(60);
+        assertThat(second.tryReserve(10)).as("free").isTrue();
+        assertThat(second.tryReserve(1)).isFalse();
+        first.release(60);
         assertThat(budget.used()).isEqualTo(40);
-        assertThat(second.take(60)).isTrue();
+        assertThat(second.tryReserve(60)).isTrue();
         first.close();
         second.close();
         assertThat(budget.used()).isZero();
@@ -28,11 +28,11 @@ class ByteBudgetTest {
     void aClosedShareCannotTakeOrGive() {
         ByteBudget budget = new ByteBudget(100);
         ByteBudget.Share share = budget.share(0);
-        assertThat(share.take(7)).isTrue();
+        assertThat(share.tryReserve(7)).isTrue();
         share.close();
         share.close();
-        share.give(7);
-        assertThat(share.take(1)).isFalse();
+        share.release(7);
+        assertThat(share.tryReserve(1)).isFalse();
         assertThat(budget.used()).isZero();
     }
 }

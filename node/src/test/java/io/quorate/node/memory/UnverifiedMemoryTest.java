@@ -15,7 +15,7 @@ class UnverifiedMemoryTest {
 
     private long fill(Holder holder) {
         long taken = 0;
-        while (memory.of(holder).take(MIB)) {
+        while (memory.of(holder).tryReserve(MIB)) {
             taken += MIB;
         }
         return taken;
@@ -50,9 +50,9 @@ class UnverifiedMemoryTest {
     @Test
     void aFloodLeavesRoomForALongBlock() {
         UnverifiedMemory ofLongBlocks = new UnverifiedMemory(8 << 20);
-        assertThat(ofLongBlocks.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
+        assertThat(ofLongBlocks.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
 
-        assertThat(ofLongBlocks.of(Holder.STRANGERS_BLOCKS).take(Holder.STRANGERS_BLOCKS.limit()))
+        assertThat(ofLongBlocks.of(Holder.UNTRUSTED_BLOCKS).tryReserve(Holder.UNTRUSTED_BLOCKS.limit()))
                 .isTrue();
     }
 }

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetric;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.quorate.node.http.PortTakenException;
+import io.quorate.node.http.PortInUseException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -89,7 +89,7 @@ class MetricsServerTest {
     void aTakenPortIsAnErrorUnlessTheNextFreeOneIsAskedFor() throws Exception {
         try (MetricsServer first = MetricsServer.start(ANY, () -> "", () -> 1)) {
             assertThatThrownBy(() -> MetricsServer.start(first.address(), () -> "", () -> 1))
-                    .isInstanceOf(PortTakenException.class)
+                    .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + first.address().getPort());
             try (MetricsServer second = MetricsServer.startFrom(first.address(), () -> "", () -> 1)) {
                 assertThat(second.address().getPort())
@@ -104,7 +104,7 @@ class MetricsServerTest {
         InetSocketAddress elsewhere = new InetSocketAddress("192.0.2.1", 9615);
         assertThatThrownBy(() -> MetricsServer.startFrom(elsewhere, () -> "", () -> 1))
                 .isInstanceOf(IOException.class)
-                .isNotInstanceOf(PortTakenException.class)
+                .isNotInstanceOf(PortInUseException.class)
                 .hasMessageStartingWith("cannot listen on 192.0.2.1 port 9615 (");
     }
 }

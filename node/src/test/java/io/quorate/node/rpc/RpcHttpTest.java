@@ -9,7 +9,7 @@ import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.http.HttpLimits;
-import io.quorate.node.http.PortTakenException;
+import io.quorate.node.http.PortInUseException;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.transport.Clocks;
@@ -437,7 +437,7 @@ class RpcHttpTest {
                     SignatureSchemes.ed25519(),
                     1);
             assertThatThrownBy(() -> RpcServer.start(RpcConfig.at(taken), rpc.node, keys, Clocks.system()))
-                    .isInstanceOf(PortTakenException.class)
+                    .isInstanceOf(PortInUseException.class)
                     .hasMessageContaining("" + taken.getPort());
         }
     }

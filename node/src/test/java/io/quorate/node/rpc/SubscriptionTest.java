@@ -443,7 +443,7 @@ class SubscriptionTest {
             silent.setSoTimeout(30_000);
             silent.getOutputStream().write(upgrade("localhost", "").getBytes(StandardCharsets.US_ASCII));
             String all = new String(silent.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            assertThat(all).startsWith("HTTP/1.1 101").endsWith("no sign of life");
+            assertThat(all).startsWith("HTTP/1.1 101").endsWith("ping timeout");
             // The other client got the same pings and answered them.
             assertThat(living.call("chain.head", "[]").has("result")).isTrue();
         }

@@ -80,10 +80,10 @@ final class TransportTest {
                     .await()
                     .cause();
 
-            assertThat(Transport.portTaken(taken)).isTrue();
+            assertThat(Transport.isPortInUse(taken)).isTrue();
             assertThat(Transport.reason(taken)).startsWith("Address already in use");
             assertThat(foreign).isNotNull();
-            assertThat(Transport.portTaken(foreign)).isFalse();
+            assertThat(Transport.isPortInUse(foreign)).isFalse();
         } finally {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
         }
@@ -127,6 +127,6 @@ final class TransportTest {
         assertThat(Transport.reason(new ClosedChannelException())).isEqualTo("the connection was closed");
         assertThat(Transport.reason(new IllegalStateException())).isEqualTo("IllegalStateException");
         assertThat(Transport.reason(new NoRouteToHostException("null: /192.0.2.1:30333")))
-                .isEqualTo("no route to that host");
+                .isEqualTo("no route to host");
     }
 }

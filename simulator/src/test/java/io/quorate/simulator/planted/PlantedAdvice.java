@@ -34,8 +34,8 @@ final class PlantedAdvice {
         }
     }
 
-    static final class Heads {
-        private Heads() {}
+    static final class ByCount {
+        private ByCount() {}
 
         @Advice.OnMethodExit
         static void exit(
@@ -159,12 +159,12 @@ final class PlantedAdvice {
         }
     }
 
-    static final class AllGood {
-        private AllGood() {}
+    static final class AlwaysValid {
+        private AlwaysValid() {}
 
         @Advice.OnMethodExit
-        static void exit(@Advice.Return(readOnly = false, typing = Assigner.Typing.DYNAMIC) Object judgement) {
-            judgement = ReflectiveAccess.good();
+        static void exit(@Advice.Return(readOnly = false, typing = Assigner.Typing.DYNAMIC) Object validation) {
+            validation = ReflectiveAccess.valid();
         }
     }
 }

@@ -23,7 +23,7 @@ public enum PlantedBug {
             advise("protocol.types.VotingPower", "isQuorumOf", PlantedAdvice.Less.class)),
     QUORUM_BY_COUNT(
             "a quorum counts heads, not power",
-            advise("protocol.types.ValidatorSet", "isQuorum", PlantedAdvice.Heads.class)),
+            advise("protocol.types.ValidatorSet", "isQuorum", PlantedAdvice.ByCount.class)),
     NO_SYNC(
             "votes leave without a sync of the journal",
             leaveOut("protocol.replica.ConsensusEffects", "sync", "protocol.port.SigningJournal", "sync")),
@@ -87,7 +87,7 @@ public enum PlantedBug {
             advise("protocol.consensus.BlockRules", "mismatch", PlantedAdvice.Nothing.class)),
     VOTES_WITHOUT_EXECUTION(
             "a block is notarized without executing it",
-            advise("protocol.consensus.Voter", "validateExecution", PlantedAdvice.AllGood.class)),
+            advise("protocol.consensus.Voter", "validateExecution", PlantedAdvice.AlwaysValid.class)),
     CERTIFICATES_NOT_KEPT(
             "a certificate is not persisted before the vote on it",
             leaveOut(
@@ -112,7 +112,7 @@ public enum PlantedBug {
             replace("protocol.sync.Retention", "step", "protocol.sync.Retention$Demand", "diskLow", "yesOfItself")),
     EXECUTES_AGAIN(
             "a transaction that is known is executed again",
-            leaveOut("chain.Chain", "refuse", "chain.window.TransactionWindow", "knows")),
+            leaveOut("chain.Chain", "refuse", "chain.window.TransactionWindow", "contains")),
     BODY_UNCHECKED(
             "a body is not compared with its header",
             replace("protocol.ingress.Verifier", "block", "protocol.types.Block", "bodyMatchesHeader", "yesOfItself")),

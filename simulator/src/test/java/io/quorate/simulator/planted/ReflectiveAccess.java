@@ -11,14 +11,14 @@ public final class ReflectiveAccess {
 
     private ReflectiveAccess() {}
 
-    /** The voter's judgement of a valid proposal. */
-    public static Object good() {
+    /** The voter's result for a valid proposal. */
+    public static Object valid() {
         try {
-            Constructor<?> good = Class.forName(VOTER + "$Judgement$Good").getDeclaredConstructor();
-            good.setAccessible(true);
-            return good.newInstance();
+            Constructor<?> valid = Class.forName(VOTER + "$Validation$Valid").getDeclaredConstructor();
+            valid.setAccessible(true);
+            return valid.newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the voter's judgement has changed", e);
+            throw new IllegalStateException("Voter.Validation.Valid no longer exists", e);
         }
     }
 }

@@ -139,7 +139,7 @@ public final class Feed implements AutoCloseable {
 
     /** Reserves a slot for one more subscription; empty if there is none for this client. */
     Optional<SlotPool.Slot> reserve(Subscriber subscriber) {
-        Optional<SlotPool.Slot> slot = slots.take(
+        Optional<SlotPool.Slot> slot = slots.tryAcquire(
                 subscriber.from(),
                 () -> subscriber
                         .peer()
@@ -147,7 +147,7 @@ public final class Feed implements AutoCloseable {
                                 TRY_AGAIN_LATER,
                                 "subscription limit reached: evicted as the client with the most subscriptions"));
         slot.ifPresent(reserved -> {
-            reserved.use(true);
+            reserved.setInUse(true);
             subscribers.add(subscriber);
             scheduleCheck();
         });

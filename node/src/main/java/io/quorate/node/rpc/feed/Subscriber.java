@@ -71,7 +71,7 @@ public final class Subscriber {
 
         @Override
         public boolean tryReserve(int bytes) {
-            return share.take(bytes);
+            return share.tryReserve(bytes);
         }
 
         Subscriber subscriber() {

@@ -129,7 +129,7 @@ final class ReceiptMethods {
             TransactionId id, Optional<BlockTime> expiry, StateSnapshot state, Optional<Height> from)
             throws RpcException {
         Optional<FinalTransaction> found = node.find(id);
-        if (found.isEmpty() && TransactionWindow.knows(state, id)) {
+        if (found.isEmpty() && TransactionWindow.contains(state, id)) {
             throw notProvable(id, new Absence.Executed());
         }
         if (found.isEmpty() && expiry.isPresent()) {
@@ -165,7 +165,7 @@ final class ReceiptMethods {
     private static Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
             throws RpcException {
         Absence absence = new ChainQueries(state).absence(id, expiry);
-        if (!(absence instanceof Absence.Shown shown)) {
+        if (!(absence instanceof Absence.Proven shown)) {
             throw notProvable(id, absence);
         }
         Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", ChainQueries.executedKey(), state);

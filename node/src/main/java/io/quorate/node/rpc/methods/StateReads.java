@@ -188,9 +188,9 @@ public final class StateReads {
             awaited = event;
             onTimeout = timedOut;
             if (timer.isEmpty()) {
-                SlotPool.Slot slot = slots.take(caller.from(), () -> fail(overloaded()))
+                SlotPool.Slot slot = slots.tryAcquire(caller.from(), () -> fail(overloaded()))
                         .orElseThrow(() -> overloaded().asException());
-                slot.use(true);
+                slot.setInUse(true);
                 Future<?> running = workers.after(timeout, () -> fail(onTimeout));
                 timer = Optional.of(running);
                 var unused = answer.whenComplete((done, failure) -> {

@@ -21,7 +21,7 @@ final class SubmissionPace {
     private static final long BURST_NANOS = nanosFor(StrangerPace.BURST);
 
     private final LongSupplier nanos;
-    private final Map<AddressRange, Long> paidOffAt = BoundedMap.ofNewest(MAX_NETWORKS);
+    private final Map<AddressRange, Long> paidOffAt = BoundedMap.fifo(MAX_NETWORKS);
     private long allPaidOffAt;
     private Optional<Height> paidBlockAfter = Optional.empty();
 

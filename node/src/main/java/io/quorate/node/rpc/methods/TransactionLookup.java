@@ -27,7 +27,7 @@ final class TransactionLookup {
 
     private final NodeService node;
     private final Map<TransactionId, BlockTime> expiries =
-            Collections.synchronizedMap(BoundedMap.ofNewest(MAX_CACHED_EXPIRIES));
+            Collections.synchronizedMap(BoundedMap.fifo(MAX_CACHED_EXPIRIES));
     private final Semaphore scanPermit;
 
     record Finding(TransactionStatus status, String reason) {}
@@ -57,7 +57,7 @@ final class TransactionLookup {
         Finding pruned = new Finding(
                 TransactionStatus.EXECUTED,
                 "it was executed in a block that this node does not have: an archive node has its result");
-        if (TransactionWindow.knows(state, id)) {
+        if (TransactionWindow.contains(state, id)) {
             return pruned;
         }
         if (expiry.isEmpty()) {

@@ -192,11 +192,12 @@ final class TransactionSubmitter {
 
     private CompletableFuture<Completion> await(
             Origin from, TransactionId id, Duration timeout, CompletableFuture<Completion> completion) {
-        Optional<SlotPool.Slot> slot = clientSlots.take(from, () -> completion.complete(new Completion.Overloaded()));
+        Optional<SlotPool.Slot> slot =
+                clientSlots.tryAcquire(from, () -> completion.complete(new Completion.Overloaded()));
         if (slot.isEmpty()) {
             return CompletableFuture.completedFuture(new Completion.Overloaded());
         }
-        slot.get().use(true);
+        slot.get().setInUse(true);
         CompletableFuture<Completion> answer = await(completion, id, timeout, slot.get()::release);
         if (answer.isDone() || from.equals(Origin.LOOPBACK)) {
             return answer;

@@ -17,7 +17,7 @@ final class VoteRates {
 
     private final int votesPerMinute;
     private final LongSupplier nanos;
-    private final Map<String, VoteTimes> byInstance = BoundedMap.ofLastUsed(MAX_INSTANCES);
+    private final Map<String, VoteTimes> byInstance = BoundedMap.lru(MAX_INSTANCES);
 
     VoteRates(int votesPerMinute, LongSupplier nanos) {
         this.votesPerMinute = votesPerMinute;

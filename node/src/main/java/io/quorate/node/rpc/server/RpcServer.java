@@ -68,7 +68,7 @@ public final class RpcServer implements AutoCloseable {
      * Starts the server.
      *
      * @param keys keys that the node signs transactions with
-     * @throws io.quorate.node.http.PortTakenException if the port is in use
+     * @throws io.quorate.node.http.PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
     public static RpcServer start(RpcConfig config, NodeService node, InstanceKeys keys, Clocks clocks)
@@ -80,7 +80,7 @@ public final class RpcServer implements AutoCloseable {
                 .toList();
         JsonRpc rpc = new JsonRpc(
                 Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos(), node::shedding);
-        ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().heldBytesInAll());
+        ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().totalBufferedBytes());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,

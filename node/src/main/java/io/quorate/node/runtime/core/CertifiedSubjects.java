@@ -58,7 +58,7 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     }
 
     private static <T> Set<T> latest() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.ofNewest(LIMIT)));
+        return Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(LIMIT)));
     }
 
     @Override

@@ -80,8 +80,8 @@ final class StrangerVerifiers implements AutoCloseable {
             Supplier<CoreShare> shares,
             UnverifiedMemory memory,
             LongSupplier nanoClock) {
-        this.messages = new FairQueue<>(QUEUE, memory.of(Holder.STRANGERS_MESSAGES));
-        this.verifiedBytes = memory.of(Holder.STRANGERS_INBOX);
+        this.messages = new FairQueue<>(QUEUE, memory.of(Holder.UNTRUSTED_MESSAGES));
+        this.verifiedBytes = memory.of(Holder.UNTRUSTED_INBOX);
         this.messageShare = shares.get();
         this.transactionShare = shares.get();
         this.beat = beat;
@@ -89,7 +89,7 @@ final class StrangerVerifiers implements AutoCloseable {
         this.unwanted = unwanted;
         this.pace = pace;
         this.transactions =
-                new PacedQueue(QUEUE, memory.of(Holder.STRANGERS_TRANSACTIONS), pace.ofOneValidator(), nanoClock);
+                new PacedQueue(QUEUE, memory.of(Holder.UNTRUSTED_TRANSACTIONS), pace.ofOneValidator(), nanoClock);
         this.nanoClock = nanoClock;
         this.quotas = new PerPeer<>(() -> new PeriodQuota(MAX_MESSAGES, nanoClock.getAsLong()));
     }
@@ -167,11 +167,11 @@ final class StrangerVerifiers implements AutoCloseable {
     /** Verifies a message and passes it on; false if it was invalid or dropped. */
     private boolean pass(PeerId from, Message message) {
         long bytes = MessageFootprint.of(message);
-        if (!verifiedBytes.take(bytes)) {
+        if (!verifiedBytes.tryReserve(bytes)) {
             dropped.incrementAndGet();
             return false;
         }
-        Runnable release = () -> verifiedBytes.give(bytes);
+        Runnable release = () -> verifiedBytes.release(bytes);
         boolean queued = false;
         try {
             queued = check.check(from, message, release);

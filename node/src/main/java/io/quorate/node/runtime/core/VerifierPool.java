@@ -179,7 +179,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 "stranger-blocks",
                 threads,
                 BULK_QUEUE,
-                memory.of(Holder.STRANGERS_BLOCKS),
+                memory.of(Holder.UNTRUSTED_BLOCKS),
                 new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding)::run);
         this.strangerVerifiers = new StrangerVerifiers(
                 (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),

@@ -214,7 +214,7 @@ class VerifierPoolTest {
         ByteBudget held = memory.of(Holder.NEXT_EPOCH);
         Ingress ingress = new Ingress(
                 Verifier.of(GENESIS, recordingScheme(), recordingScheme()), key -> false, certified, held::resize);
-        assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
+        assertThat(memory.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
 
         for (int i = 0; i < 20; i++) {
             assertThat(ingress.receive(EVE, proposal(2))).isEmpty();
@@ -231,8 +231,8 @@ class VerifierPoolTest {
         for (int i = 0; i < 20; i++) {
             verifierPool.receive(EVE, proposal(1));
         }
-        ByteBudget queued = memory.of(Holder.STRANGERS_MESSAGES);
-        assertThat(queued.used()).isPositive().isLessThanOrEqualTo(Holder.STRANGERS_MESSAGES.limit());
+        ByteBudget queued = memory.of(Holder.UNTRUSTED_MESSAGES);
+        assertThat(queued.used()).isPositive().isLessThanOrEqualTo(Holder.UNTRUSTED_MESSAGES.limit());
 
         verifierPool.forget(EVE);
         assertThat(queued.used()).isZero();
@@ -344,7 +344,7 @@ class VerifierPoolTest {
     @Test
     void inAFloodTheBlocksOfStrangersHaveOnlyTheirReserve() {
         verificationGate = new CountDownLatch(1);
-        assertThat(memory.of(Holder.RPC).take(Holder.RPC.limit())).isTrue();
+        assertThat(memory.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
         List<Transaction> body = List.of(longTransaction());
         BlockHeader header = header(
                 1, Block.bodySize(body), MerkleTree.root(List.of(body.get(0).bytes())));
@@ -353,9 +353,9 @@ class VerifierPoolTest {
             verifierPool.receive(EVE, new Message.BlockResponse(Block.of(header, body), Optional.empty()));
         }
 
-        assertThat(memory.of(Holder.STRANGERS_BLOCKS).used())
+        assertThat(memory.of(Holder.UNTRUSTED_BLOCKS).used())
                 .isPositive()
-                .isLessThanOrEqualTo(memory.reserve(Holder.STRANGERS_BLOCKS));
+                .isLessThanOrEqualTo(memory.reserve(Holder.UNTRUSTED_BLOCKS));
     }
 
     @Test

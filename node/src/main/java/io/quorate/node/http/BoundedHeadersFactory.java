@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
  * Limits the number of a request's headers, and of its trailers. A limit on their bytes is not enough: a header of three
  * bytes takes more than a hundred in memory.
  */
-final class FewHeaders implements HttpHeadersFactory {
+final class BoundedHeadersFactory implements HttpHeadersFactory {
     private static final int MAX_HEADERS = 100;
 
     @Override

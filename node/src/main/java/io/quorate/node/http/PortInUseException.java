@@ -5,10 +5,10 @@ import java.io.IOException;
 /**
  * A server cannot listen because another program uses the port. The message names the address and is for the operator.
  */
-public final class PortTakenException extends IOException {
+public final class PortInUseException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    PortTakenException(String message, Throwable cause) {
+    PortInUseException(String message, Throwable cause) {
         super(message, cause);
     }
 }

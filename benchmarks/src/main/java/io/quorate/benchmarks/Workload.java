@@ -133,28 +133,13 @@ public enum Workload {
             return new QuorumOperation.PruneDecision(closed(number));
         }
     },
-    /**
-     * Drops the votes of pruned decisions, which the ledger does later in empty blocks. The block drops as many votes
-     * as other workloads have operations.
-     */
-    DROP_PRUNED_VOTE {
-        @Override
-        void prepare(LedgerState state) {
-            closeAndWait(state, BLOCK / VOTES);
-            state.run(IntStream.range(0, BLOCK / VOTES)
-                    .mapToObj(number -> state.transaction(
-                            LedgerState.key(opener(number)), new QuorumOperation.PruneDecision(closed(number))))
-                    .toList());
-        }
+    /** The cost of pruning for each vote: the block deletes as many votes as other workloads have operations. */
+DROP_PRUNED_VOTE {
+@Override void prepare(LedgerState state) { closeAndWait(state, BLOCK / VOTES); }
 
-        @Override
-        Operation operation(LedgerState state, int number) {
-            throw new IllegalStateException("the block of this workload is empty");
-        }
+@Override Operation operation(LedgerState state, int number) { return PRUNE_DECISION.operation(state, number); }
 
-        @Override
-        List<Transaction> block(LedgerState state) {
-            return List.of();
+@Override List<Transaction> block(LedgerState state) { return PRUNE_DECISION.block(state).subList(0, BLOCK / VOTES);
         }
     },
     /** Accounts with stake ask to join the validator set. */

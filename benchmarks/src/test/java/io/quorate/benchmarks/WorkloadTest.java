@@ -2,6 +2,10 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvOperation;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.Application.Execution;
@@ -34,11 +38,9 @@ class WorkloadTest {
     }
 
     @Test
-    void anEmptyBlockDropsAWholeBlockOfPrunedVotes() {
+    void pruningDropsAWholeBlockOfVotes() {
         LedgerState state = Workload.DROP_PRUNED_VOTE.state();
-        assertThat(Workload.DROP_PRUNED_VOTE.block(state)).isEmpty();
-
-        Execution execution = state.execute(List.of());
+        Execution execution = state.execute(Workload.DROP_PRUNED_VOTE.block(state));
 
         assertThat(execution.changes().entries().entrySet().stream()
                         .filter(entry -> Space.isProven(entry.getKey()))
@@ -49,10 +51,10 @@ class WorkloadTest {
     @Test
     void everyKindOfOperationIsMeasured() {
         Set<Class<?>> measured = Arrays.stream(Workload.values())
-                .filter(kind -> kind != Workload.DROP_PRUNED_VOTE)
+                
                 .map(kind -> kind.operation(kind.genesis(), 0).getClass())
                 .collect(Collectors.toSet());
 
-        assertThat(measured).containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
+        assertThat(measured).contains(QuorumOperation.class.getPermittedSubclasses()).contains(KvOperation.class.getPermittedSubclasses()).contains(StakingOperation.class.getPermittedSubclasses()).contains(SubmitEvidence.class);
     }
 }

@@ -46,7 +46,7 @@ private CommandResult run(String line) {
 String[] words = Stream.of(line.split(" ")).map(word -> switch (word) {
 case "RPC" -> "--rpc=" + counter.url();
 case "CHAIN" -> "--chain=" + counter.genesisFile();
-case "KEY" -> "--key=" + directory.resolve("me.json");
+case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
 default -> word.replace('\'', '"').replace("DIR", directory.toString());
 }).toArray(String[]::new);
 return CommandResult.of((config, keys, reload) -> Node.start(config, keys).close(), Map.of(), false, words);
@@ -69,7 +69,7 @@ return result.err();
 
 @BeforeEach void writeJarAndKey() throws IOException {
 CounterModule.jar(directory);
-output("key generate --no-passphrase --out DIR/me.json");
+output("key generate --purpose instance --name me --no-passphrase --base-path DIR");
 }
 
 @ParameterizedTest
@@ -132,7 +132,7 @@ assertThat(loaded.genesis().modules().get(2).settings()).isEqualTo(Int64Value.of
 @ParameterizedTest
 @CsvSource(delimiter = '|', textBlock = """
             --module DIR/none.jar                                 | cannot read module
-            --module DIR/me.json                                  | it is not a jar
+            --module DIR/keystore/me.json                         | it is not a jar
             --module DIR/counter.jar --module DIR/counter.jar     | module named counter
             --module DIR/counter.jar --module-settings counter=-1 | the step is negative
             --module-settings counter=1                           | no module "counter"
@@ -146,7 +146,7 @@ assertThat(directory.resolve("out")).doesNotExist();
 }
 
 @ParameterizedTest
-@CsvSource({"'', needs module counter version 1", "--module DIR/me.json, me.json has", "--module DIR/none.jar, cannot read module"})
+@CsvSource({"'', needs module counter version 1", "--module DIR/keystore/me.json, me.json has", "--module DIR/none.jar, cannot read module"})
 void aNodeWithoutItsModuleWritesNothing(String options, String reason) {
 assertThat(error("node CHAIN --alice --port 0 --base-path DIR/base " + options)).contains(reason);
 assertThat(directory.resolve("base")).doesNotExist();

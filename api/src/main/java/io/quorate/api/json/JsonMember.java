@@ -37,7 +37,7 @@ public record JsonMember(Parameter parameter, JsonForm form, boolean optional) {
                 optional);
     }
 
-    private boolean isEmbedded() {
+    boolean isEmbedded() {
         return parameter.description().isEmpty();
     }
 

@@ -30,7 +30,10 @@ public final class LoadedChain {
         SignatureScheme votes = SignatureSchemes.byId(genesis.scheme()).orElseThrow();
         try {
             this.genesisBlock = GenesisBlock.of(genesis, create(votes, ModuleErrors.IGNORE));
-        } catch (LinkageError e) {
+        } catch (IllegalArgumentException e) {
+// It may quote the exception of a module.
+throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+} catch (Error e) {
             throw new IllegalArgumentException("a module failed to initialize: " + ModuleJar.explain(e), e);
         }
     }

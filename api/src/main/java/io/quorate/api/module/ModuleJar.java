@@ -68,7 +68,7 @@ public final class ModuleJar {
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot load " + file + ": " + e.getMessage(), e);
-        } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
+        } catch (Error | RuntimeException e) {
             throw new IllegalArgumentException("cannot load " + file + ": " + explain(e), e);
         }
         if (modules.isEmpty()) {

@@ -30,7 +30,10 @@ public final class ProtoJson {
     public static Message parse(Message prototype, JsonNode json) {
         Message.Builder builder = prototype.newBuilderForType();
         try {
-            JsonFormat.parser().merge(json.toString(), builder);
+            String text = json.toString();
+// Protobuf would silently replace an unpaired surrogate.
+var unused = Encoding.utf8(text);
+JsonFormat.parser().merge(text, builder);
             return builder.build();
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage()).replaceAll("[^\\x20-\\x7e]", "?");

@@ -41,8 +41,8 @@ assertThatIllegalArgumentException().as(wrong).isThrownBy(() -> ProtoJson.parse(
 assertThatIllegalArgumentException().isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read("{'delete':{'key':'\\ud800'}}"))).withMessageContaining("surrogate");
 }
 
-@Test void aResultShowsItsDefaultValues() {
-assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new KvResult.Put("k", false).encode())).isEqualTo(read("{'put':{'key':'k','created':false}}"));
+@Test void aResultIsDecodedWithTheSchemaOfItsModule() {
+assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new KvResult.Put("k", false).encode())).isEqualTo(read("{'replaced':'k'}"));
 }
 
 @Test void whatHasNoJsonFormIsHexadecimal() {

@@ -1,5 +1,8 @@
 package io.quorate.cli.bench;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.LedgerAnswers.State;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.bench.HttpPool.Reply;
 import io.quorate.crypto.hash.Hash;
@@ -45,12 +48,11 @@ final class ChainProbe {
         if (state.isMissingNode()) {
             return new Found.Failed(BatchAnswers.kind(answers.get(0)));
         }
-        // A chain without a final block has no head. Its first block takes the clock's time.
-        long millis = Math.max(
-                0, BatchAnswers.result(answers.get(1)).path("timeMillis").asLong(0));
-        try {
-            Hash id = Hash.fromHex(state.path("summary").path("chainId").asText());
-            return new Found.Chain(new ChainId(id), new BlockTime(millis));
+JsonNode head = BatchAnswers.result(answers.get(1));
+try {
+// A chain without a final block has no head. Its first block takes the clock's time.
+BlockTime time = head.isMissingNode() ? new BlockTime(0) : Json.parseAnswer(head, Head.class).header().timeMillis();
+return Json.parseAnswer(state, State.class).summary().<Found>map(summary -> new Found.Chain(summary.chainId(), time)).orElseGet(() -> new Found.Failed(FailureKinds.MALFORMED));
         } catch (IllegalArgumentException e) {
             return new Found.Failed(FailureKinds.MALFORMED);
         }

@@ -1,10 +1,10 @@
 package io.quorate.cli.decisions;
 
-import static io.quorate.cli.terminal.CliJson.text;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
+import io.quorate.api.json.Values;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
@@ -25,15 +25,14 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 
+
 /**
  * An instance's vote in a secret ballot, with the nonce that hides it. Stored in a file that only its owner can read.
  * The file is written before the commitment is sent, because a vote whose nonce is lost cannot be revealed.
- *
- * @param commitDeadline block time after which the vote may be revealed, as reported by the node at the time of the
- *     commitment
  */
-record BallotFile(
-        ChainId chain, String decision, String instance, String value, Bytes nonce, BlockTime commitDeadline) {
+record BallotFile(@Doc("the chain's id") ChainId chain, @Doc("the topic") String decision, @Doc("the voter") String instance, @Doc("the vote") String value,
+@Doc("hides the vote in the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES) Bytes nonce,
+@Doc("block time after which the vote may be revealed, as reported by the node at the time of the commitment") BlockTime commitDeadlineMillis) {
     private static final int MAX_BYTES = 64 * 1024;
 
     /** Creates a ballot with a random nonce. */
@@ -65,16 +64,9 @@ record BallotFile(
      */
     void store(Path directory) {
         Path file = file(directory, chain, decision, instance);
-        ObjectNode json = Json.object()
-                .put("chain", chain.toString())
-                .put("decision", decision)
-                .put("instance", instance)
-                .put("value", value)
-                .put("nonce", HexFormat.of().formatHex(nonce.toBytes()))
-                .put("commitDeadlineMillis", commitDeadline.millis());
         try {
             PrivateFile.createDirectories(directory);
-            PrivateFile.write(file, (json.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
+            PrivateFile.write(file, (Json.of(this).toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw OperatorException.failure(
                     "cannot save the ballot to " + file + ": " + e + "; nothing was sent: see --ballots", e);
@@ -92,7 +84,7 @@ record BallotFile(
             return Optional.empty();
         }
         try {
-            BallotFile found = read(CliJson.mapper().readTree(PrivateFile.read(file, MAX_BYTES)));
+            BallotFile found = Json.parse(Json.read(PrivateFile.read(file, MAX_BYTES)), BallotFile.class);
             if (!found.chain.equals(chain) || !found.decision.equals(decision) || !found.instance.equals(instance)) {
                 throw OperatorException.failure(
                         "ballot file " + file + " belongs to a different ballot: it was renamed or modified");
@@ -103,16 +95,6 @@ record BallotFile(
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure("cannot read the ballot " + file + ": " + e.getMessage(), e);
         }
-    }
-
-    private static BallotFile read(JsonNode json) {
-        return new BallotFile(
-                new ChainId(Hash.of(HexFormat.of().parseHex(text(json, "chain")))),
-                text(json, "decision"),
-                text(json, "instance"),
-                text(json, "value"),
-                Bytes.of(HexFormat.of().parseHex(text(json, "nonce"))),
-                new BlockTime(json.path("commitDeadlineMillis").asLong()));
     }
 
     /** Leaves out the secret value and nonce. */

@@ -89,10 +89,10 @@ public final class CommitCommand extends ClientCommand<Changed> {
         }
         if (earlier.isPresent()) {
             // The reveal uses the deadline in the file, so that must agree with the chain.
-            if (!earlier.get().commitDeadline().equals(rules.commitDeadline())) {
+            if (!earlier.get().commitDeadlineMillis().equals(rules.commitDeadline())) {
                 throw OperatorException.failure("the commit deadline of " + Quoted.of(ballot.decision()) + " is "
                         + SecretBallot.shown(rules.commitDeadline()) + " according to this node, but "
-                        + SecretBallot.shown(earlier.get().commitDeadline())
+                        + SecretBallot.shown(earlier.get().commitDeadlineMillis())
                         + " in the saved ballot; nothing was sent. Either a node is faulty or the chain was"
                         + " recreated; in the latter case, " + renameHint(directory, chain));
             }

@@ -1,7 +1,5 @@
 package io.quorate.cli.decisions;
 
-import static io.quorate.cli.terminal.CliJson.text;
-
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
@@ -15,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+
 
 /** Prints a decision as text: rules, votes, tally and result. */
 final class DecisionText {

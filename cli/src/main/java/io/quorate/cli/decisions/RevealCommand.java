@@ -95,8 +95,8 @@ public final class RevealCommand extends ClientCommand<Changed> {
         }
         // Uses the deadline from the file, so that a node cannot obtain the vote early by reporting another one.
         long clock = System.currentTimeMillis();
-        if (ballotFile.commitDeadline().millis() > clock) {
-            throw tooEarly(ballotFile.commitDeadline(), clock);
+        if (ballotFile.commitDeadlineMillis().millis() > clock) {
+            throw tooEarly(ballotFile.commitDeadlineMillis(), clock);
         }
     }
 

@@ -16,9 +16,6 @@ public final class CliJson {
         return Lazy.MAPPER;
     }
 
-    public static String text(JsonNode node, String member) {
-        return node.path(member).asText();
-    }
 
     public static String pretty(JsonNode node) {
         return node.toPrettyString();

@@ -1,7 +1,5 @@
 package io.quorate.cli.validators;
 
-import static io.quorate.cli.terminal.CliJson.text;
-
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.GrantState;
 import io.quorate.api.rpc.ConsensusAnswers.Voter;
@@ -29,6 +27,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
 
 /**
  * {@code quorate validator grant}: proposes or signs a grant of stake, and shows who has signed. The chain collects the

@@ -1,5 +1,9 @@
 package io.quorate.cli.bench;
 
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.cli.PartialAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -106,8 +110,8 @@ final class FakeRpcServer implements AutoCloseable {
         JsonNode params = call.path("params");
         switch (call.path("method").asText()) {
             case "system.get_state" ->
-                answer.putObject("result").putObject("summary").put("chainId", chain);
-            case "chain.head" -> answer.putObject("result").put("timeMillis", 1_000);
+                answer.set("result", PartialAnswers.complete(Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
+            case "chain.head" -> answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
             case "tx.submit" -> {
                 Transaction transaction = Transaction.fromBytes(
                         HexFormat.of().parseHex(params.path("transaction").asText()));

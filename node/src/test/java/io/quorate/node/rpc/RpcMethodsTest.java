@@ -743,6 +743,7 @@ class RpcMethodsTest {
                 List.of("system.get_state", "['d', 'a']"),
                 List.of("kv.put", "['k', 'v']"),
                 List.of("kv.get", "['k']"),
+List.of("module.list", "[]"), List.of("module.call", "['kv', {'put':{'key':'m'}}]"), List.of("module.query", "['kv', {'key':'m'}]"),
                 List.of("tx.submit", "['" + hex(transaction("x")) + "']"),
                 List.of("tx.get", "['" + voted + "']"),
                 List.of("tx.wait", "['" + voted + "']"),

@@ -3,6 +3,7 @@ package io.quorate.node.runtime.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.protobuf.Empty;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.hash.Hash;
@@ -133,7 +134,7 @@ class StrangerPaceTest {
 
     @Test
     void asManyAccusationsAsABlockTakesCostASecond() {
-        Transaction accusation = transaction(1, new byte[] {10});
+        Transaction accusation = transaction(1, Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
         assertThat(SubmitEvidence.isAloneIn(accusation)).isTrue();
         assertThat(Application.MAX_ACCUSATIONS * StrangerPace.price(accusation)).isGreaterThan(StrangerPace.RATE);
     }

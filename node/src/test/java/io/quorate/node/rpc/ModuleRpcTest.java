@@ -1,5 +1,8 @@
 package io.quorate.node.rpc;
 
+import io.quorate.client.About;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Empty;

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.rpc.ChainAnswers;
+import io.quorate.api.rpc.ConsensusAnswers;
+import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -355,7 +359,16 @@ class ForensicsCommandTest {
                         case "consensus.state" -> "{\"epoch\":9,\"view\":9}";
                         default -> "{\"height\":0,\"oldestHeight\":0,\"certificates\":[]}";
                     };
-            byte[] answer = ("{\"jsonrpc\":\"2.0\",\"id\":" + call.get("id") + ",\"result\":" + result + "}")
+JsonNode complete = PartialAnswers.complete(new JsonMapper().readTree(result), switch (method) {
+case "system.get_state" -> LedgerAnswers.State.class;
+case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
+case "consensus.evidence" -> ConsensusAnswers.Faults.class;
+case "consensus.certificates" -> ChainAnswers.Certificates.class;
+case "chain.epoch" -> ChainAnswers.FirstBlock.class;
+case "chain.block" -> ChainAnswers.BlockPage.class;
+default -> ChainAnswers.Head.class;
+});
+            byte[] answer = ("{\"jsonrpc\":\"2.0\",\"id\":" + call.get("id") + ",\"result\":" + complete + "}")
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
             exchange.getResponseBody().write(answer);
@@ -375,8 +388,7 @@ class ForensicsCommandTest {
         AtomicInteger number = new AtomicInteger();
         return Stream.of(
                 () -> "{\"certificates\":[{\"certificate\":\"00\"}]}",
-                () -> "{\"certificates\":[{\"certificate\":\"x\"}]}",
-                () -> "{\"certificates\":[{}]}",
+                () -> "{\"certificates\":[{\"certificate\":\"\"}]}",
                 () -> certificatesJson(certificate(Subject.nullify(Round.of(1, 2)), DevelopmentKeys.ALICE), held),
                 () -> certificatesJson(endless(number.incrementAndGet())));
     }
@@ -390,6 +402,14 @@ class ForensicsCommandTest {
         assertThat(commandResult.status()).as(commandResult.toString()).isEqualTo(1);
         assertThat(commandResult.err()).contains("omit this node").hasLineCount(1);
     }
+
+@Test
+void aNodeWithAMalformedAnswerIsNamedInOneLine() throws Exception {
+CommandResult result = examine(Map.of("consensus.certificates", () -> "{\"certificates\":[{\"certificate\":\"x\"}]}"));
+
+assertThat(result.status()).isEqualTo(1);
+assertThat(result.err()).contains("http://127.0.0.1:", "certificates[0].certificate").hasLineCount(1);
+}
 
     @Test
     void aNodeThatAlwaysHasAnotherPageIsGivenUpAtTheTimeout() throws Exception {

@@ -38,7 +38,7 @@ class DecisionTextTest {
                 .put("value", value)
                 .put("weight", 1)
                 .put("height", 5)
-                .put("txId", "ab");
+                .put("txId", "ab".repeat(32));
     }
 
     @Test

@@ -134,12 +134,20 @@ public enum Workload {
         }
     },
     /** The cost of pruning for each vote: the block deletes as many votes as other workloads have operations. */
-DROP_PRUNED_VOTE {
-@Override void prepare(LedgerState state) { closeAndWait(state, BLOCK / VOTES); }
+    DROP_PRUNED_VOTE {
+        @Override
+        void prepare(LedgerState state) {
+            closeAndWait(state, BLOCK / VOTES);
+        }
 
-@Override Operation operation(LedgerState state, int number) { return PRUNE_DECISION.operation(state, number); }
+        @Override
+        Operation operation(LedgerState state, int number) {
+            return PRUNE_DECISION.operation(state, number);
+        }
 
-@Override List<Transaction> block(LedgerState state) { return PRUNE_DECISION.block(state).subList(0, BLOCK / VOTES);
+        @Override
+        List<Transaction> block(LedgerState state) {
+            return PRUNE_DECISION.block(state).subList(0, BLOCK / VOTES);
         }
     },
     /** Accounts with stake ask to join the validator set. */

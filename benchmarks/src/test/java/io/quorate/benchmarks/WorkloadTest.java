@@ -2,12 +2,11 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.state.Space;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.values.KvOperation;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.chain.slashing.SubmitEvidence;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.state.Space;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -51,10 +50,13 @@ class WorkloadTest {
     @Test
     void everyKindOfOperationIsMeasured() {
         Set<Class<?>> measured = Arrays.stream(Workload.values())
-                
                 .map(kind -> kind.operation(kind.genesis(), 0).getClass())
                 .collect(Collectors.toSet());
 
-        assertThat(measured).contains(QuorumOperation.class.getPermittedSubclasses()).contains(KvOperation.class.getPermittedSubclasses()).contains(StakingOperation.class.getPermittedSubclasses()).contains(SubmitEvidence.class);
+        assertThat(measured)
+                .contains(QuorumOperation.class.getPermittedSubclasses())
+                .contains(KvOperation.class.getPermittedSubclasses())
+                .contains(StakingOperation.class.getPermittedSubclasses())
+                .contains(SubmitEvidence.class);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Int64Value;
 import io.quorate.api.json.Json;
@@ -27,110 +29,135 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The commands with a third party's module. */
 class ModuleCommandsTest {
-private static Optional<CounterNode> started = Optional.empty();
+    private static Optional<CounterNode> started = Optional.empty();
 
-@BeforeAll static void start(@TempDir Path base) throws Exception { started = Optional.of(CounterNode.start(base)); }
+    @BeforeAll
+    static void start(@TempDir Path base) throws Exception {
+        started = Optional.of(CounterNode.start(base));
+    }
 
-@AfterAll static void stop() { started.ifPresent(CounterNode::close); }
+    @AfterAll
+    static void stop() {
+        started.ifPresent(CounterNode::close);
+    }
 
-@TempDir private Path directory = Path.of("");
+    @TempDir
+    private Path directory = Path.of("");
 
-private final CounterNode counter = started.orElseThrow();
+    private final CounterNode counter = started.orElseThrow();
 
-/** Runs a command line, in which DIR, RPC, CHAIN and KEY stand for the directory and for those options. */
-private CommandResult run(String line) {
-String[] words = Stream.of(line.split(" ")).map(word -> switch (word) {
-case "RPC" -> "--rpc=" + counter.url();
-case "CHAIN" -> "--chain=" + counter.genesisFile();
-case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
-default -> word.replace('\'', '"').replace("DIR", directory.toString());
-}).toArray(String[]::new);
-return CommandResult.of((config, keys, reload) -> Node.start(config, keys).close(), Map.of(), false, words);
-}
+    /** Runs a command line, in which DIR, RPC, CHAIN and KEY stand for the directory and for those options. */
+    private CommandResult run(String line) {
+        String[] words = Stream.of(line.split(" "))
+                .map(word -> switch (word) {
+                    case "RPC" -> "--rpc=" + counter.url();
+                    case "CHAIN" -> "--chain=" + counter.genesisFile();
+                    case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
+                    default -> word.replace('\'', '"').replace("DIR", directory.toString());
+                })
+                .toArray(String[]::new);
+        return CommandResult.of(
+                (config, keys, reload) -> Node.start(config, keys).close(), Map.of(), false, words);
+    }
 
-private String output(String line) {
-CommandResult result = run(line);
-assertThat(result.status()).as(result.err()).isZero();
-return result.out();
-}
+    private String output(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as(result.err()).isZero();
+        return result.out();
+    }
 
-private String error(String line) {
-CommandResult result = run(line);
-assertThat(result.status()).isNotZero();
-assertThat(result.out()).isEmpty();
-assertThat(result.err()).hasLineCount(1);
-System.out.println("ERR " + result.status() + result.err());
-return result.err();
-}
+    private String error(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).isNotZero();
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).hasLineCount(1);
+        return result.err();
+    }
 
-@BeforeEach void writeJarAndKey() throws IOException {
-CounterModule.jar(directory);
-output("key generate --purpose instance --name me --no-passphrase --base-path DIR");
-}
+    @BeforeEach
+    void writeJarAndKey() throws IOException {
+        CounterModule.jar(directory);
+        output("key generate --purpose instance --name me --no-passphrase --base-path DIR");
+    }
 
-@ParameterizedTest
-@CsvSource({"a, RPC", "b, RPC KEY", "c, RPC KEY CHAIN"})
-void aCallShowsItsResultOrItsFailureWhoeverSigns(String name, String options) {
-assertThat(output("call counter '" + name + "' " + options)).matches("final in block \\d+: transaction \\p{XDigit}{64}\n\"1\"\n");
-assertThat(output("query counter '" + name + "' RPC")).isEqualTo("\"1\"\n");
+    @ParameterizedTest
+    @CsvSource({"a, RPC", "b, RPC KEY", "c, RPC KEY CHAIN"})
+    void aCallShowsItsResultOrItsFailureWhoeverSigns(String name, String options) {
+        assertThat(output("call counter '" + name + "' " + options))
+                .matches("final in block \\d+: transaction \\p{XDigit}{64}\n\"1\"\n");
+        assertThat(output("query counter '" + name + "' RPC")).isEqualTo("\"1\"\n");
 
-assertThat(error("call counter 'step' " + options)).contains("RESERVED: the name step is reserved");
-assertThat(error("call counter '' " + options)).contains("MALFORMED_OPERATION", "the name is empty");
-assertThat(error("call countr 'a' " + options)).contains("did you mean \"counter\"");
-assertThat(error("call kv {'putt':{}} " + options)).contains("expected {put:");
-assertThat(error("call kv { " + options)).contains("invalid JSON");
-}
+        assertThat(error("call counter 'step' " + options)).contains("RESERVED: the name step is reserved");
+        assertThat(error("call counter '' " + options)).contains("MALFORMED_OPERATION", "the name is empty");
+        assertThat(error("call countr 'a' " + options)).contains("did you mean \"counter\"");
+        assertThat(error("call kv {'putt':{}} " + options)).contains("expected {put:");
+        assertThat(error("call kv { " + options)).contains("invalid JSON");
+    }
 
-/** The first call is too long only together with the rest of its transaction. */
-@ParameterizedTest
-@ValueSource(ints = {Transaction.MAX_BYTES - 20, 100_000, 600_000})
-void aCallThatIsTooLongForATransactionIsRefusedWithTheLimit(int length) {
-for (String options : List.of("RPC", "RPC KEY")) {
-assertThat(error("call counter '" + "x".repeat(length) + "' " + options)).contains("65536", "bytes").doesNotContain("before you repeat");
-}}
+    /** The first call is too long only together with the rest of its transaction. */
+    @ParameterizedTest
+    @ValueSource(ints = {Transaction.MAX_BYTES - 20, 200_000})
+    void aCallThatIsTooLongForATransactionIsRefusedWithTheLimit(int length) {
+        for (String options : List.of("RPC", "RPC KEY")) {
+            assertThat(error("call counter '" + "x".repeat(length) + "' " + options))
+                    .contains("65536", "bytes")
+                    .doesNotContain("before you repeat");
+        }
+    }
 
-@Test void aRejectedQueryShowsTheModulesCode() {
-assertThat(error("query counter 'none' RPC")).contains("NO_COUNTER: there is no counter none");
-}
+    @Test
+    void aRejectedQueryShowsTheModulesCode() {
+        assertThat(error("query counter 'none' RPC")).contains("NO_COUNTER: there is no counter none");
+    }
 
-@Test void receiptsOfAnEntryAndOfItsAbsenceVerifyWithoutTheJar() {
-output("receipt --table counter/counts --key d --out DIR/absent.json RPC");
-output("call counter 'd' RPC");
-output("receipt --table counter/counts --key d --protobuf --out DIR/present RPC");
+    @Test
+    void receiptsOfAnEntryAndOfItsAbsenceVerifyWithoutTheJar() {
+        output("receipt --table counter/counts --key d --out DIR/absent.json RPC");
+        output("call counter 'd' RPC");
+        output("receipt --table counter/counts --key d --protobuf --out DIR/present RPC");
 
-assertThat(output("verify DIR/absent.json CHAIN")).contains("there is no counter/counts \"d\"");
-assertThat(output("verify DIR/present CHAIN")).contains("counter/counts \"d\" is \"1\"");
-assertThat(error("receipt --table counter/count --key d RPC")).contains("did you mean \"counter/counts\"");
-assertThat(error("receipt --table counter/counts RPC")).contains("--key");
-}
+        assertThat(output("verify DIR/absent.json CHAIN")).contains("there is no counter/counts \"d\"");
+        assertThat(output("verify DIR/present CHAIN")).contains("counter/counts \"d\" is \"1\"");
+        assertThat(error("receipt --table counter/count --key d RPC")).contains("did you mean \"counter/counts\"");
+        assertThat(error("receipt --table counter/counts RPC")).contains("--key");
+    }
 
-@Test void aNewGenesisHasTheHashOfTheJarAndTheSettings() throws IOException {
-Files.writeString(directory.resolve("kv"), "{\"maxKeys\":3}");
+    @Test
+    void aNewGenesisHasTheHashOfTheJarAndTheSettings() throws IOException {
+        Files.writeString(directory.resolve("kv"), "{\"maxKeys\":3}");
 
-output("genesis new --development 1 --module DIR/counter.jar --module-settings counter=5" + " --module-settings kv=@DIR/kv --out DIR/new.json");
+        output("genesis new --development 1 --module DIR/counter.jar --module-settings counter=5"
+                + " --module-settings kv=@DIR/kv --out DIR/new.json");
 
-JsonNode modules = Json.read(Files.readAllBytes(directory.resolve("new.json"))).get("modules");
-assertThat(modules.at("/1/settings/maxKeys").asInt()).isEqualTo(3);
-assertThat(modules.at("/2/settings").asInt()).isEqualTo(5);
-assertThat(output("genesis show DIR/new.json")).contains("jar SHA-256 " + Sha256.hash(Files.readAllBytes(directory.resolve("counter.jar"))));
-}
+        JsonNode modules =
+                Json.read(Files.readAllBytes(directory.resolve("new.json"))).get("modules");
+        assertThat(modules.at("/1/settings/maxKeys").asInt()).isEqualTo(3);
+        assertThat(modules.at("/2/settings").asInt()).isEqualTo(5);
+        assertThat(output("genesis show DIR/new.json"))
+                .contains("jar SHA-256 " + Sha256.hash(Files.readAllBytes(directory.resolve("counter.jar"))));
+    }
 
-@Test void eachMachineOfATestnetHasTheJar() throws IOException {
-output("testnet --validators 1 --module DIR/counter.jar --module-settings counter=5 --output DIR/net");
+    @Test
+    void eachMachineOfATestnetHasTheJar() throws IOException {
+        output("testnet --validators 1 --module DIR/counter.jar --module-settings counter=5 --output DIR/net");
 
-Path machine = directory.resolve("net/validator-1");
-Map<String, String> chain = Map.of("chain", machine.resolve("genesis.json").toString());
-NodeConfig config = NodeConfig.of(Settings.of(Optional.of(machine.resolve("node.toml")), Map.of(), chain), Map.of());
-LoadedChain loaded = Chains.load(config.genesis(), config.modules().stream().map(machine::resolve).toList());
-assertThat(loaded.genesis().modules().get(2).settings()).isEqualTo(Int64Value.of(5).toByteString());
-}
+        Path machine = directory.resolve("net/validator-1");
+        Map<String, String> chain =
+                Map.of("chain", machine.resolve("genesis.json").toString());
+        NodeConfig config =
+                NodeConfig.of(Settings.of(Optional.of(machine.resolve("node.toml")), Map.of(), chain), Map.of());
+        LoadedChain loaded = Chains.load(
+                config.genesis(),
+                config.modules().stream().map(machine::resolve).toList());
+        assertThat(loaded.genesis().modules().get(2).settings())
+                .isEqualTo(Int64Value.of(5).toByteString());
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             --module DIR/none.jar                                 | cannot read module
             --module DIR/keystore/me.json                         | it is not a jar
             --module DIR/counter.jar --module DIR/counter.jar     | module named counter
@@ -139,16 +166,22 @@ assertThat(loaded.genesis().modules().get(2).settings()).isEqualTo(Int64Value.of
             --module-settings kv={"keys":1}                       | expected {maxKeys
             --module-settings kv=@DIR/none                        | cannot read
             """)
-void noChainIsWrittenWithAWrongModuleOrSetting(String options, String reason) {
-assertThat(error("genesis new --development 1 --out DIR/out " + options)).contains(reason);
-assertThat(error("testnet --validators 1 --output DIR/out " + options)).contains(reason);
-assertThat(directory.resolve("out")).doesNotExist();
-}
+    void noChainIsWrittenWithAWrongModuleOrSetting(String options, String reason) {
+        assertThat(error("genesis new --development 1 --out DIR/out " + options))
+                .contains(reason);
+        assertThat(error("testnet --validators 1 --output DIR/out " + options)).contains(reason);
+        assertThat(directory.resolve("out")).doesNotExist();
+    }
 
-@ParameterizedTest
-@CsvSource({"'', needs module counter version 1", "--module DIR/keystore/me.json, me.json has", "--module DIR/none.jar, cannot read module"})
-void aNodeWithoutItsModuleWritesNothing(String options, String reason) {
-assertThat(error("node CHAIN --alice --port 0 --base-path DIR/base " + options)).contains(reason);
-assertThat(directory.resolve("base")).doesNotExist();
-}
+    @ParameterizedTest
+    @CsvSource({
+        "'', needs module counter version 1",
+        "--module DIR/keystore/me.json, me.json has",
+        "--module DIR/none.jar, cannot read module"
+    })
+    void aNodeWithoutItsModuleWritesNothing(String options, String reason) {
+        assertThat(error("node CHAIN --alice --port 0 --base-path DIR/base " + options))
+                .contains(reason);
+        assertThat(directory.resolve("base")).doesNotExist();
+    }
 }

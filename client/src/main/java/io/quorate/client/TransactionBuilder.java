@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -55,6 +56,11 @@ public final class TransactionBuilder {
                 new Transaction.Salt(salt.getLong(), salt.getLong()),
                 expiry,
                 List.copyOf(operations));
-        return draft.signed(sender.sign(draft.signingBytes()));
+        Transaction transaction = draft.signed(sender.sign(draft.signingBytes()));
+        if (transaction.size() > Transaction.MAX_BYTES && !SubmitEvidence.isAloneIn(transaction)) {
+            throw new IllegalArgumentException(
+                    "a transaction has at most " + Transaction.MAX_BYTES + " bytes, not " + transaction.size());
+        }
+        return transaction;
     }
 }

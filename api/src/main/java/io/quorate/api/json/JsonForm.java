@@ -105,11 +105,16 @@ public record JsonForm(JsonSchema schema, Function<Object, JsonNode> writer, Fun
                         members.stream().map(member -> bind(member, json)).toArray()));
     }
 
-/** Names the key of a value that matches the schema, but that its Java type rejects. */
-private static Object bind(JsonMember member, JsonNode json) {
-try { return member.read(json); } catch (IllegalArgumentException e) {
-throw member.isEmbedded() ? e : new IllegalArgumentException(member.parameter().name() + ": " + e.getMessage(), e);
-}}
+    /** Names the key of a value that matches the schema, but that its Java type rejects. */
+    private static Object bind(JsonMember member, JsonNode json) {
+        try {
+            return member.read(json);
+        } catch (IllegalArgumentException e) {
+            throw member.isEmbedded()
+                    ? e
+                    : new IllegalArgumentException(member.parameter().name() + ": " + e.getMessage(), e);
+        }
+    }
 
     private static Optional<JsonForm> wrapped(Class<?> type, Values values) {
         RecordComponent only = type.getRecordComponents()[0];

@@ -31,9 +31,9 @@ public final class LoadedChain {
         try {
             this.genesisBlock = GenesisBlock.of(genesis, create(votes, ModuleErrors.IGNORE));
         } catch (IllegalArgumentException e) {
-// It may quote the exception of a module.
-throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
-} catch (Error e) {
+            // It may quote the exception of a module.
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+        } catch (Error e) {
             throw new IllegalArgumentException("a module failed to initialize: " + ModuleJar.explain(e), e);
         }
     }

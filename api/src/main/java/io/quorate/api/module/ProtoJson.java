@@ -31,9 +31,9 @@ public final class ProtoJson {
         Message.Builder builder = prototype.newBuilderForType();
         try {
             String text = json.toString();
-// Protobuf would silently replace an unpaired surrogate.
-var unused = Encoding.utf8(text);
-JsonFormat.parser().merge(text, builder);
+            // Protobuf would silently replace an unpaired surrogate.
+            var unused = Encoding.utf8(text);
+            JsonFormat.parser().merge(text, builder);
             return builder.build();
         } catch (InvalidProtocolBufferException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage()).replaceAll("[^\\x20-\\x7e]", "?");

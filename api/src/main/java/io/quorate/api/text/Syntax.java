@@ -7,9 +7,19 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 public final class Syntax {
     private Syntax() {}
 
-    /** The error in one line, with its position. */
+    /** The error in one printable line, without the parser's references to its own settings. */
+    public static String reason(JsonProcessingException e) {
+        return e.getOriginalMessage()
+                .lines()
+                .findFirst()
+                .orElse("syntax error")
+                .replaceAll(" \\([\\w ]+ at \\[Source: .*|, from `Stream[\\w.()]+`", "")
+                .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+    }
+
+    /** The {@link #reason}, with its position. */
     public static String problem(JsonProcessingException e) {
-        String what = e.getOriginalMessage().lines().findFirst().orElse("syntax error");
+        String what = reason(e);
         JsonLocation location = e.getLocation();
         return location == null
                 ? what

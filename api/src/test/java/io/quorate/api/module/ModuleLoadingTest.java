@@ -1,5 +1,8 @@
 package io.quorate.api.module;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import com.google.protobuf.Empty;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.chain.Chain;
@@ -23,12 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Loads jars whose classes are compiled here, and so are not on the class path. */
 class ModuleLoadingTest {
-private static final String SOURCE = """
+    private static final String SOURCE = """
             import com.google.protobuf.*;
             import io.quorate.chain.module.*;
 
@@ -54,96 +55,125 @@ private static final String SOURCE = """
             }
             """;
 
-@TempDir private static Path directory = Path.of("");
+    @TempDir
+    private static Path directory = Path.of("");
 
-@BeforeAll static void compile() throws IOException {
-Path source = Files.writeString(directory.resolve("Tiny.java"), SOURCE);
-assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", System.getProperty("java.class.path"), source.toString())).isZero();
+    @BeforeAll
+    static void compile() throws IOException {
+        Path source = Files.writeString(directory.resolve("Tiny.java"), SOURCE);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                source.toString()))
+                .isZero();
 
-byte[] newer = Files.readAllBytes(directory.resolve("Tiny.class"));
-newer[7] = 127; // the major version
-Files.write(directory.resolve("Newer.class"), newer);
-}
+        byte[] newer = Files.readAllBytes(directory.resolve("Tiny.class"));
+        newer[7] = 127; // the major version
+        Files.write(directory.resolve("Newer.class"), newer);
+    }
 
-/** A jar with the class Tiny and these providers. */
-private static ModuleJar jar(String... providers) throws IOException {
-Path file = Files.createTempFile(directory, "module", ".jar");
-try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
-for (String name : Stream.concat(Stream.of("Tiny"), Stream.of(providers)).distinct().toList()) {
-out.putNextEntry(new ZipEntry(name + ".class"));
-Files.copy(directory.resolve(name + ".class"), out);
-}
-if (providers.length > 0) {
-out.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
-out.write(String.join("\n", providers).getBytes(StandardCharsets.UTF_8));
-}}
-return ModuleJar.read(file);
-}
+    /** A jar with the class Tiny and these providers. */
+    private static ModuleJar jar(String... providers) throws IOException {
+        Path file = Files.createTempFile(directory, "module", ".jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
+            for (String name : Stream.concat(Stream.of("Tiny"), Stream.of(providers))
+                    .distinct()
+                    .toList()) {
+                out.putNextEntry(new ZipEntry(name + ".class"));
+                Files.copy(directory.resolve(name + ".class"), out);
+            }
+            if (providers.length > 0) {
+                out.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
+                out.write(String.join("\n", providers).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return ModuleJar.read(file);
+    }
 
-private static ModuleSchema<?, ?, ?, ?> schema(int version) {
-Empty none = Empty.getDefaultInstance();
-return ModuleSchema.of("tiny", version, none, none, none, none);
-}
+    private static ModuleSchema<?, ?, ?, ?> schema(int version) {
+        Empty none = Empty.getDefaultInstance();
+        return ModuleSchema.of("tiny", version, none, none, none, none);
+    }
 
-private static Genesis genesis(ModuleJar jar, ModuleSchema<?, ?, ?, ?> schema) throws IOException {
-Genesis dev = GenesisFormat.read(Path.of("../config/chains/dev.json"));
-return GenesisFormat.parse(GenesisFormat.write(dev.withModules(List.of(jar.spec(schema)))), "it");
-}
+    private static Genesis genesis(ModuleJar jar, ModuleSchema<?, ?, ?, ?> schema) throws IOException {
+        Genesis dev = GenesisFormat.read(Path.of("../config/chains/dev.json"));
+        return GenesisFormat.parse(GenesisFormat.write(dev.withModules(List.of(jar.spec(schema)))), "it");
+    }
 
-private static int versionInForce(Genesis genesis, ModuleJar... jars) {
-Chain chain = LoadedChain.of(genesis, List.of(jars)).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
-return chain.schemas().find("tiny").orElseThrow().version();
-}
+    private static int versionInForce(Genesis genesis, ModuleJar... jars) {
+        Chain chain = LoadedChain.of(genesis, List.of(jars)).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
+        return chain.schemas().find("tiny").orElseThrow().version();
+    }
 
-private static void assertRefused(Genesis genesis, List<ModuleJar> jars, String... parts) {
-assertThatIllegalArgumentException().isThrownBy(() -> LoadedChain.of(genesis, jars)).withMessageContainingAll(parts).withMessageNotContaining("\n");
-}
+    private static void assertRefused(Genesis genesis, List<ModuleJar> jars, String... parts) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> LoadedChain.of(genesis, jars))
+                .withMessageContainingAll(parts)
+                .withMessageNotContaining("\n");
+    }
 
-@Test void ofSeveralVersionsTheOneInGenesisRuns() throws IOException {
-ModuleJar first = jar("Tiny");
-ModuleJar both = jar("Tiny", "Tiny$Second");
+    @Test
+    void ofSeveralVersionsTheOneInGenesisRuns() throws IOException {
+        ModuleJar first = jar("Tiny");
+        ModuleJar both = jar("Tiny", "Tiny$Second");
 
-assertThat(versionInForce(genesis(first, schema(1)), both, first)).isEqualTo(1);
-assertThat(versionInForce(genesis(both, schema(2)), first, both)).isEqualTo(2);
-}
+        assertThat(versionInForce(genesis(first, schema(1)), both, first)).isEqualTo(1);
+        assertThat(versionInForce(genesis(both, schema(2)), first, both)).isEqualTo(2);
+    }
 
-@Test void theBytesThatWereHashedRunEvenIfTheFileChanges() throws IOException {
-ModuleJar jar = jar("Tiny");
-Files.writeString(jar.file(), "rebuilt");
+    @Test
+    void theBytesThatWereHashedRunEvenIfTheFileChanges() throws IOException {
+        ModuleJar jar = jar("Tiny");
+        Files.writeString(jar.file(), "rebuilt");
 
-assertThat(versionInForce(genesis(jar, schema(1)), jar)).isEqualTo(1);
-}
+        assertThat(versionInForce(genesis(jar, schema(1)), jar)).isEqualTo(1);
+    }
 
-@Test void aJarWithAnotherHashIsNeverRun() throws IOException {
-ModuleJar named = jar("Tiny");
-ModuleJar other = jar("Tiny$Throwing");
-Genesis genesis = genesis(named, schema(1));
+    @Test
+    void aJarWithAnotherHashIsNeverRun() throws IOException {
+        ModuleJar named = jar("Tiny");
+        ModuleJar other = jar("Tiny$Throwing");
+        Genesis genesis = genesis(named, schema(1));
 
-assertRefused(genesis, List.of(), "needs module tiny version 1", named.hash() + " with --module");
-assertRefused(genesis, List.of(other), other.file() + " has " + other.hash());
-assertThat(versionInForce(genesis, other, named)).isEqualTo(1);
-}
+        assertRefused(genesis, List.of(), "needs module tiny version 1", named.hash() + " with --module");
+        assertRefused(genesis, List.of(other), other.file() + " has " + other.hash());
+        assertThat(versionInForce(genesis, other, named)).isEqualTo(1);
+    }
 
-@Test void theSchemaInGenesisMustBeThatOfTheJar() throws IOException {
-ModuleJar jar = jar("Tiny");
-Genesis forged = genesis(jar, schema(1).withTables(Table.of("tiny", "more", Empty.getDefaultInstance())));
+    @Test
+    void theSchemaInGenesisMustBeThatOfTheJar() throws IOException {
+        ModuleJar jar = jar("Tiny");
+        Genesis forged = genesis(jar, schema(1).withTables(Table.of("tiny", "more", Empty.getDefaultInstance())));
 
-assertRefused(forged, List.of(jar), "differs from that in " + jar.file());
-}
+        assertRefused(forged, List.of(jar), "differs from that in " + jar.file());
+    }
 
-@Test void aFileWithoutAModuleIsRefused() throws IOException {
-ModuleJar source = ModuleJar.read(directory.resolve("Tiny.java"));
-ModuleJar library = jar();
+    @Test
+    void aFileWithoutAModuleIsRefused() throws IOException {
+        ModuleJar source = ModuleJar.read(directory.resolve("Tiny.java"));
+        ModuleJar library = jar();
 
-assertRefused(genesis(source, schema(1)), List.of(source), "it is not a jar");
-assertRefused(genesis(library, schema(1)), List.of(library), "has no module", "META-INF/services/");
-}
+        assertRefused(genesis(source, schema(1)), List.of(source), "it is not a jar");
+        assertRefused(genesis(library, schema(1)), List.of(library), "has no module", "META-INF/services/");
+    }
 
-@ParameterizedTest
-@CsvSource({"Newer, compile it with --release 17", "Tiny$Throwing, NumberFormatException", "Tiny$Invalid, must be at least 1", "Tiny$Asserting, AssertionError: to do", "Tiny$Picky, module tiny rejects its settings", "Tiny$Dependent, the class Tiny$Second is missing"})
-void aBrokenModuleIsRefusedInOneLine(String provider, String reason) throws IOException {
-ModuleJar jar = jar(provider);
+    @ParameterizedTest
+    @CsvSource({
+        "Newer, compile it with --release 17",
+        "Tiny$Throwing, NumberFormatException",
+        "Tiny$Invalid, must be at least 1",
+        "Tiny$Asserting, AssertionError: to do",
+        "Tiny$Picky, module tiny rejects its settings",
+        "Tiny$Dependent, the class Tiny$Second is missing"
+    })
+    void aBrokenModuleIsRefusedInOneLine(String provider, String reason) throws IOException {
+        ModuleJar jar = jar(provider);
 
-assertRefused(genesis(jar, schema(1)), List.of(jar), reason);
-}
+        assertRefused(genesis(jar, schema(1)), List.of(jar), reason);
+    }
 }

@@ -1,5 +1,8 @@
 package io.quorate.api.module;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
@@ -16,38 +19,54 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 class ProtoJsonTest {
-private static JsonNode read(String text) { return Json.read(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)); }
+    private static JsonNode read(String text) {
+        return Json.read(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    }
 
-@Test void aCallHasProtobufsStandardMapping() {
-Message put = new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).call();
-JsonNode json = read("{'put':{'key':'k','value':'dg=='}}");
+    @Test
+    void aCallHasProtobufsStandardMapping() {
+        Message put = new KvOperation.PutValue("k", Bytes.ofText("v"), Optional.empty()).call();
+        JsonNode json = read("{'put':{'key':'k','value':'dg=='}}");
 
-assertThat(ProtoJson.of(put)).isEqualTo(json);
-assertThat(ProtoJson.parse(KvModule.SCHEMA.call(), json)).isEqualTo(put);
-assertThat(ProtoJson.of(Int64Value.of(Long.MAX_VALUE))).isEqualTo(read("'9223372036854775807'"));
-}
+        assertThat(ProtoJson.of(put)).isEqualTo(json);
+        assertThat(ProtoJson.parse(KvModule.SCHEMA.call(), json)).isEqualTo(put);
+        assertThat(ProtoJson.of(Int64Value.of(Long.MAX_VALUE))).isEqualTo(read("'9223372036854775807'"));
+    }
 
-@Test void anErrorIsShortAndPrintableAndListsTheFields() {
-for (String wrong : List.of("", "7", "[]", "{'put':7}", "{'put':{},'delete':{}}", "{'\\u001b" + "x".repeat(1_000) + "':1}")) {
-assertThatIllegalArgumentException().as(wrong).isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read(wrong))).withMessageMatching("[ -~]{1,200}; expected \\{put: \\{key, value.*");
-}}
+    @Test
+    void anErrorIsShortAndPrintableAndListsTheFields() {
+        for (String wrong : List.of(
+                "", "7", "[]", "{'put':7}", "{'put':{},'delete':{}}", "{'\\u001b" + "x".repeat(1_000) + "':1}")) {
+            assertThatIllegalArgumentException()
+                    .as(wrong)
+                    .isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read(wrong)))
+                    .withMessageMatching("[ -~]{1,200}; expected \\{put: \\{key, value.*");
+        }
+    }
 
-/** Protobuf would encode it as a question mark, and the caller would sign another text than it gave. */
-@Test void anUnpairedSurrogateIsRefused() {
-assertThatIllegalArgumentException().isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read("{'delete':{'key':'\\ud800'}}"))).withMessageContaining("surrogate");
-}
+    /** Protobuf would encode it as a question mark, and the caller would sign another text than it gave. */
+    @Test
+    void anUnpairedSurrogateIsRefused() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ProtoJson.parse(KvModule.SCHEMA.call(), read("{'delete':{'key':'\\ud800'}}")))
+                .withMessageContaining("surrogate");
+    }
 
-@Test void aResultIsDecodedWithTheSchemaOfItsModule() {
-assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new KvResult.Put("k", false).encode())).isEqualTo(read("{'replaced':'k'}"));
-}
+    @Test
+    void aResultIsDecodedWithTheSchemaOfItsModule() {
+        assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new KvResult.Put("k", false).encode()))
+                .isEqualTo(read("{'replaced':'k'}"));
+    }
 
-@Test void whatHasNoJsonFormIsHexadecimal() {
-assertThat(ProtoJson.of(Any.newBuilder().setTypeUrl("a/b").build())).isEqualTo(read("'0a03612f62'"));
-assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
-assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, Result.of("x", Empty.getDefaultInstance()).encode())).isEqualTo(read("'0a0178'"));
-}
+    @Test
+    void whatHasNoJsonFormIsHexadecimal() {
+        assertThat(ProtoJson.of(Any.newBuilder().setTypeUrl("a/b").build())).isEqualTo(read("'0a03612f62'"));
+        assertThat(ProtoJson.ofResult(Ledger.SCHEMAS, new byte[] {-1})).isEqualTo(read("'ff'"));
+        assertThat(ProtoJson.ofResult(
+                        Ledger.SCHEMAS,
+                        Result.of("x", Empty.getDefaultInstance()).encode()))
+                .isEqualTo(read("'0a0178'"));
+    }
 }

@@ -1,11 +1,10 @@
 package io.quorate.cli.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.Head;
 import io.quorate.api.rpc.LedgerAnswers.State;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.cli.bench.HttpPool.Reply;
-import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import java.time.Duration;
@@ -48,11 +47,16 @@ final class ChainProbe {
         if (state.isMissingNode()) {
             return new Found.Failed(BatchAnswers.kind(answers.get(0)));
         }
-JsonNode head = BatchAnswers.result(answers.get(1));
-try {
-// A chain without a final block has no head. Its first block takes the clock's time.
-BlockTime time = head.isMissingNode() ? new BlockTime(0) : Json.parseAnswer(head, Head.class).header().timeMillis();
-return Json.parseAnswer(state, State.class).summary().<Found>map(summary -> new Found.Chain(summary.chainId(), time)).orElseGet(() -> new Found.Failed(FailureKinds.MALFORMED));
+        JsonNode head = BatchAnswers.result(answers.get(1));
+        try {
+            // A chain without a final block has no head. Its first block takes the clock's time.
+            BlockTime time = head.isMissingNode()
+                    ? new BlockTime(0)
+                    : Json.parseAnswer(head, Head.class).header().timeMillis();
+            return Json.parseAnswer(state, State.class)
+                    .summary()
+                    .<Found>map(summary -> new Found.Chain(summary.chainId(), time))
+                    .orElseGet(() -> new Found.Failed(FailureKinds.MALFORMED));
         } catch (IllegalArgumentException e) {
             return new Found.Failed(FailureKinds.MALFORMED);
         }

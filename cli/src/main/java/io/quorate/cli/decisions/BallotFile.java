@@ -1,11 +1,8 @@
 package io.quorate.cli.decisions;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.PrivateFile;
@@ -21,18 +18,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-
 
 /**
  * An instance's vote in a secret ballot, with the nonce that hides it. Stored in a file that only its owner can read.
  * The file is written before the commitment is sent, because a vote whose nonce is lost cannot be revealed.
  */
-record BallotFile(@Doc("the chain's id") ChainId chain, @Doc("the topic") String decision, @Doc("the voter") String instance, @Doc("the vote") String value,
-@Doc("hides the vote in the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES) Bytes nonce,
-@Doc("block time after which the vote may be revealed, as reported by the node at the time of the commitment") BlockTime commitDeadlineMillis) {
+record BallotFile(
+        @Doc("the chain's id") ChainId chain,
+        @Doc("the topic") String decision,
+        @Doc("the voter") String instance,
+        @Doc("the vote") String value,
+
+        @Doc("hides the vote in the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES)
+        Bytes nonce,
+
+        @Doc("block time after which the vote may be revealed, as reported by the node at the time of the commitment")
+        BlockTime commitDeadlineMillis) {
     private static final int MAX_BYTES = 64 * 1024;
 
     /** Creates a ballot with a random nonce. */

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-
 /** Prints a decision as text: rules, votes, tally and result. */
 final class DecisionText {
     private DecisionText() {}

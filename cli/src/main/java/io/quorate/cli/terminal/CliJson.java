@@ -16,7 +16,6 @@ public final class CliJson {
         return Lazy.MAPPER;
     }
 
-
     public static String pretty(JsonNode node) {
         return node.toPrettyString();
     }

@@ -153,7 +153,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
         return client.typed("tx.submit", node -> {
             TransactionBuilder builder = new TransactionBuilder(chain, node.expiry(TRANSACTION_LIFETIME));
             List.of(operations).forEach(builder::add);
-            Transaction transaction = builder.sign(account);
+            Transaction transaction = OperatorException.check("", () -> builder.sign(account));
             Submission.Final answer = finalized(node, transaction);
             Height height = answer.height();
             TransactionResult receipt = answer.receipt();

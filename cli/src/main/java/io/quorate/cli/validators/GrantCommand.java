@@ -28,7 +28,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-
 /**
  * {@code quorate validator grant}: proposes or signs a grant of stake, and shows who has signed. The chain collects the
  * signatures, so nothing has to be sent between the operators but the command itself.

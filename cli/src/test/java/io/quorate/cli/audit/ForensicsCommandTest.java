@@ -359,15 +359,17 @@ class ForensicsCommandTest {
                         case "consensus.state" -> "{\"epoch\":9,\"view\":9}";
                         default -> "{\"height\":0,\"oldestHeight\":0,\"certificates\":[]}";
                     };
-JsonNode complete = PartialAnswers.complete(new JsonMapper().readTree(result), switch (method) {
-case "system.get_state" -> LedgerAnswers.State.class;
-case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
-case "consensus.evidence" -> ConsensusAnswers.Faults.class;
-case "consensus.certificates" -> ChainAnswers.Certificates.class;
-case "chain.epoch" -> ChainAnswers.FirstBlock.class;
-case "chain.block" -> ChainAnswers.BlockPage.class;
-default -> ChainAnswers.Head.class;
-});
+            JsonNode complete = PartialAnswers.complete(
+                    new JsonMapper().readTree(result),
+                    switch (method) {
+                        case "system.get_state" -> LedgerAnswers.State.class;
+                        case "consensus.state" -> ConsensusAnswers.ConsensusReport.class;
+                        case "consensus.evidence" -> ConsensusAnswers.Faults.class;
+                        case "consensus.certificates" -> ChainAnswers.Certificates.class;
+                        case "chain.epoch" -> ChainAnswers.FirstBlock.class;
+                        case "chain.block" -> ChainAnswers.BlockPage.class;
+                        default -> ChainAnswers.Head.class;
+                    });
             byte[] answer = ("{\"jsonrpc\":\"2.0\",\"id\":" + call.get("id") + ",\"result\":" + complete + "}")
                     .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, answer.length);
@@ -403,13 +405,16 @@ default -> ChainAnswers.Head.class;
         assertThat(commandResult.err()).contains("omit this node").hasLineCount(1);
     }
 
-@Test
-void aNodeWithAMalformedAnswerIsNamedInOneLine() throws Exception {
-CommandResult result = examine(Map.of("consensus.certificates", () -> "{\"certificates\":[{\"certificate\":\"x\"}]}"));
+    @Test
+    void aNodeWithAMalformedAnswerIsNamedInOneLine() throws Exception {
+        CommandResult result =
+                examine(Map.of("consensus.certificates", () -> "{\"certificates\":[{\"certificate\":\"x\"}]}"));
 
-assertThat(result.status()).isEqualTo(1);
-assertThat(result.err()).contains("http://127.0.0.1:", "certificates[0].certificate").hasLineCount(1);
-}
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err())
+                .contains("http://127.0.0.1:", "certificates[0].certificate")
+                .hasLineCount(1);
+    }
 
     @Test
     void aNodeThatAlwaysHasAnotherPageIsGivenUpAtTheTimeout() throws Exception {

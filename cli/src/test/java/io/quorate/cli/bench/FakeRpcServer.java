@@ -1,15 +1,15 @@
 package io.quorate.cli.bench;
 
-import io.quorate.api.json.Json;
-import io.quorate.api.rpc.ChainAnswers.Head;
-import io.quorate.api.rpc.LedgerAnswers.State;
-import io.quorate.cli.PartialAnswers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.LedgerAnswers.State;
+import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
@@ -110,8 +110,12 @@ final class FakeRpcServer implements AutoCloseable {
         JsonNode params = call.path("params");
         switch (call.path("method").asText()) {
             case "system.get_state" ->
-                answer.set("result", PartialAnswers.complete(Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
-            case "chain.head" -> answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
+                answer.set(
+                        "result",
+                        PartialAnswers.complete(
+                                Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
+            case "chain.head" ->
+                answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
             case "tx.submit" -> {
                 Transaction transaction = Transaction.fromBytes(
                         HexFormat.of().parseHex(params.path("transaction").asText()));

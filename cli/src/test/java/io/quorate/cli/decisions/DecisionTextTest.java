@@ -57,7 +57,8 @@ class DecisionTextTest {
                 .contains(
                         "decision   \"budget\\nstatus     DECIDED\"",
                         "status     DECIDED: \"no\\\" (block 1)\"",
-                        "vote       a                    \"yes  block 7, transaction cd\\u202e\" block 5, transaction ab");
+                        "vote       a                    \"yes  block 7, transaction cd\\u202e\" block 5, transaction "
+                                + "ab".repeat(32));
     }
 
     @Test

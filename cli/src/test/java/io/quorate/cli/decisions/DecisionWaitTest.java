@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.PartialAnswers;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
@@ -68,13 +70,17 @@ class DecisionWaitTest {
     }
 
     private static String decision(String state, String result) {
-        ObjectNode answer = Json.object();
-        ObjectNode decision = answer.putObject("result").putObject("decision");
+        ObjectNode decision = Json.object();
         decision.put("topic", "release").put("status", state).put("voteCount", 1);
         if (!result.isEmpty()) {
             decision.put("result", result);
         }
-        return answer.toString();
+        return answerWith(decision);
+    }
+
+    private static String answerWith(ObjectNode decision) {
+        return "{\"result\":"
+                + PartialAnswers.complete(Json.object().set("decision", decision), LedgerAnswers.State.class) + "}";
     }
 
     private DecisionWait.Outcome await(Duration limit) throws InterruptedException {
@@ -164,7 +170,7 @@ class DecisionWaitTest {
     @Test
     @Timeout(120)
     void anEndlessListOfVotesDoesNotKeepTheGate() throws Exception {
-        answer = "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"votes\":[],\"nextOffset\":1}}}";
+        answer = answerWith(Json.object().put("status", "DECIDED").put("nextOffset", 1));
 
         assertThat(await(Duration.ZERO).reason()).contains("exceeds the pagination limit");
     }

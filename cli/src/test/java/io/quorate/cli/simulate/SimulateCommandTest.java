@@ -321,8 +321,12 @@ class SimulateCommandTest {
         assertThat(report.at("/configuration/quorum").asLong()).isEqualTo(3);
         assertThat(report.at("/rounds")).hasSize(4);
         // A round that the faulty node leads is skipped.
-assertThat(report.at("/rounds")).filteredOn(round -> round.path("result").asText().equals("decided")).first().extracting(round -> round.path("value").asText()).isEqualTo("42");
-assertThat(report.at("/outcome/good").asBoolean()).isTrue();
+        assertThat(report.at("/rounds"))
+                .filteredOn(round -> round.path("result").asText().equals("decided"))
+                .first()
+                .extracting(round -> round.path("value").asText())
+                .isEqualTo("42");
+        assertThat(report.at("/outcome/good").asBoolean()).isTrue();
         assertThat(report.at("/outcome/fingerprint").asText()).matches("[0-9a-f]{16}");
     }
 

@@ -2,6 +2,7 @@ package io.quorate.node.rpc;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.api.json.UntrustedJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.Syntax;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -47,7 +49,8 @@ public final class RpcJson {
         try {
             node = UntrustedJson.read(MAPPER, document);
         } catch (JsonProcessingException e) {
-            throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: " + firstLine(e.getOriginalMessage()))
+            String kind = e instanceof StreamConstraintsException ? "the request exceeds a limit: " : "invalid JSON: ";
+            throw RpcError.of(ErrorCode.PARSE_ERROR, kind + shortened(Syntax.reason(e)))
                     .asException();
         } catch (NumberFormatException e) {
             throw RpcError.of(ErrorCode.PARSE_ERROR, "invalid JSON: exponent too large")
@@ -62,8 +65,7 @@ public final class RpcJson {
         return node;
     }
 
-    private static String firstLine(String message) {
-        String line = message.lines().findFirst().orElse("");
+    private static String shortened(String line) {
         String shown = line.length() <= 200 ? line : line.substring(0, 200);
         return shown.replaceAll("[^\\x20-\\x7e]", "?");
     }

@@ -20,53 +20,68 @@ import java.util.zip.ZipOutputStream;
 
 /** A third party's module: a call adds the step in its settings to the counter that it names. */
 public final class CounterModule implements ChainModule<Int64Value, StringValue, Int64Value, StringValue> {
-static final Table<Int64Value> COUNTS = Table.of("counter", "counts", Int64Value.getDefaultInstance());
+    static final Table<Int64Value> COUNTS = Table.of("counter", "counts", Int64Value.getDefaultInstance());
 
-private static final String STEP = "step";
-private static final FailureReason RESERVED = FailureReason.of("RESERVED", "the name {} is reserved");
-private static final FailureReason NO_COUNTER = FailureReason.of("NO_COUNTER", "there is no counter {}");
+    private static final String STEP = "step";
+    private static final FailureReason RESERVED = FailureReason.of("RESERVED", "the name {} is reserved");
+    private static final FailureReason NO_COUNTER = FailureReason.of("NO_COUNTER", "there is no counter {}");
 
-/** Writes a jar that names this class, which is then loaded from the class path. */
-public static Path jar(Path directory) throws IOException {
-Path file = directory.resolve("counter.jar");
-try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
-out.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
-out.write(CounterModule.class.getName().getBytes(StandardCharsets.UTF_8));
-}
-return file;
-}
+    /** Writes a jar that names this class, which is then loaded from the class path. */
+    public static Path jar(Path directory) throws IOException {
+        Path file = directory.resolve("counter.jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
+            out.putNextEntry(new ZipEntry("META-INF/services/" + ChainModule.class.getName()));
+            out.write(CounterModule.class.getName().getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
+    }
 
-@Override public ModuleSchema<Int64Value, StringValue, Int64Value, StringValue> schema() {
-StringValue name = StringValue.getDefaultInstance();
-return ModuleSchema.of("counter", 1, Int64Value.of(1), name, Int64Value.getDefaultInstance(), name).withTables(COUNTS).withFailures(RESERVED, NO_COUNTER);
-}
+    @Override
+    public ModuleSchema<Int64Value, StringValue, Int64Value, StringValue> schema() {
+        StringValue name = StringValue.getDefaultInstance();
+        return ModuleSchema.of("counter", 1, Int64Value.of(1), name, Int64Value.getDefaultInstance(), name)
+                .withTables(COUNTS)
+                .withFailures(RESERVED, NO_COUNTER);
+    }
 
-@Override public void initialize(Store store, Int64Value step) {
-if (step.getValue() < 0) { throw new IllegalArgumentException("the step is negative"); }
-store.put(COUNTS, STEP, step);
-}
+    @Override
+    public void initialize(Store store, Int64Value step) {
+        if (step.getValue() < 0) {
+            throw new IllegalArgumentException("the step is negative");
+        }
+        store.put(COUNTS, STEP, step);
+    }
 
-@Override public void check(StringValue name) {
-if (name.getValue().isEmpty()) { throw new IllegalArgumentException("the name is empty"); }
-}
+    @Override
+    public void check(StringValue name) {
+        if (name.getValue().isEmpty()) {
+            throw new IllegalArgumentException("the name is empty");
+        }
+    }
 
-@Override public Int64Value execute(CallContext context, StringValue call) {
-String name = name(call);
-context.emit("counted", Map.of("name", name));
-if (name.equals(STEP)) { throw RESERVED.reject(name); }
-long step = context.getOrDefault(COUNTS, STEP).getValue();
-Int64Value count = Int64Value.of(context.getOrDefault(COUNTS, name).getValue() + step);
-context.put(COUNTS, name, count);
-return count;
-}
+    @Override
+    public Int64Value execute(CallContext context, StringValue call) {
+        String name = name(call);
+        context.emit("counted", Map.of("name", name));
+        if (name.equals(STEP)) {
+            throw RESERVED.reject(name);
+        }
+        long step = context.getOrDefault(COUNTS, STEP).getValue();
+        Int64Value count = Int64Value.of(context.getOrDefault(COUNTS, name).getValue() + step);
+        context.put(COUNTS, name, count);
+        return count;
+    }
 
-@Override public Message query(ReadContext context, StringValue query) {
-check(query);
-return context.get(COUNTS, name(query)).orElseThrow(() -> NO_COUNTER.reject(query.getValue()));
-}
+    @Override
+    public Message query(ReadContext context, StringValue query) {
+        check(query);
+        return context.get(COUNTS, name(query)).orElseThrow(() -> NO_COUNTER.reject(query.getValue()));
+    }
 
-private static String name(StringValue message) {
-if (message.getValue().equals("bug")) { throw new IllegalStateException("a planted bug"); }
-return message.getValue();
-}
+    private static String name(StringValue message) {
+        if (message.getValue().equals("bug")) {
+            throw new IllegalStateException("a planted bug");
+        }
+        return message.getValue();
+    }
 }

@@ -1,18 +1,24 @@
 package io.quorate.node.rpc;
 
-import io.quorate.client.About;
-import io.quorate.client.OfflineVerifier;
-import io.quorate.client.QuorateClient;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.StringValue;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.ModuleAnswers;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.client.About;
+import io.quorate.client.OfflineVerifier;
+import io.quorate.client.QuorateClient;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Receipt;
 import java.nio.charset.StandardCharsets;
@@ -25,44 +31,60 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /** RPC and the Java client with a third party's module. */
 class ModuleRpcTest {
-private static Optional<CounterNode> started = Optional.empty();
+    private static Optional<CounterNode> started = Optional.empty();
 
-@BeforeAll static void start(@TempDir Path base) throws Exception { started = Optional.of(CounterNode.start(base)); }
+    @BeforeAll
+    static void start(@TempDir Path base) throws Exception {
+        started = Optional.of(CounterNode.start(base));
+    }
 
-@AfterAll static void stop() { started.ifPresent(CounterNode::close); }
+    @AfterAll
+    static void stop() {
+        started.ifPresent(CounterNode::close);
+    }
 
-private final CounterNode counter = started.orElseThrow();
-private final QuorateClient client = QuorateClient.at(counter.url());
+    private final CounterNode counter = started.orElseThrow();
+    private final QuorateClient client = QuorateClient.at(counter.url());
 
-private JsonNode ask(String method, String params) {
-try (TestSocket socket = new TestSocket(counter.server().address())) { return socket.call(method, params); }
-}
+    private JsonNode ask(String method, String params) {
+        try (TestSocket socket = new TestSocket(counter.server().address())) {
+            return socket.call(method, params);
+        }
+    }
 
-private JsonNode count(String name) { return ask("module.call", "['counter','" + name + "']"); }
+    private JsonNode count(String name) {
+        return ask("module.call", "['counter','" + name + "']");
+    }
 
-@Test void theModulesAreListedWithTheirSchemas() throws Exception {
-ModuleSchemas schemas = client.schemas();
+    @Test
+    void theModulesAreListedWithTheirSchemas() throws Exception {
+        ModuleSchemas schemas = client.schemas();
 
-assertThat(schemas.all()).extracting(ModuleSchema::name).containsExactly("quorum", "kv", "counter", "staking", "slashing");
-assertThat(schemas.table("counter/counts")).isPresent();
-}
+        assertThat(schemas.all())
+                .extracting(ModuleSchema::name)
+                .containsExactly("quorum", "kv", "counter", "staking", "slashing");
+        assertThat(schemas.table("counter/counts")).isPresent();
+    }
 
-@Test void aQuerySeesTheCallsBeforeIt() throws Exception {
-assertThat(count("a").at("/result/result").asText()).isEqualTo("1");
-assertThat(count("a").at("/result/result").asText()).isEqualTo("2");
+    @Test
+    void aQuerySeesTheCallsBeforeIt() throws Exception {
+        assertThat(count("a").at("/result/result").asText()).isEqualTo("1");
+        assertThat(count("a").at("/result/result").asText()).isEqualTo("2");
 
-assertThat(ask("module.query", "['counter','a']").at("/result/answer").asText()).isEqualTo("2");
-assertThat(client.query("counter", StringValue.of("a"), Int64Value.getDefaultInstance())).isEqualTo(Int64Value.of(2));
-assertThatIOException().isThrownBy(() -> client.query("counter", StringValue.of("a"), Empty.getDefaultInstance())).withMessageContaining("google.protobuf.Int64Value");
-}
+        assertThat(ask("module.query", "['counter','a']").at("/result/answer").asText())
+                .isEqualTo("2");
+        assertThat(client.query("counter", StringValue.of("a"), Int64Value.getDefaultInstance()))
+                .isEqualTo(Int64Value.of(2));
+        assertThatIOException()
+                .isThrownBy(() -> client.query("counter", StringValue.of("a"), Empty.getDefaultInstance()))
+                .withMessageContaining("google.protobuf.Int64Value");
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             module.call   | ['countr','a']              | INVALID_PARAMS      | ``                  | did you mean "counter"
             module.call   | ['kv',{'putt':{}}]          | INVALID_PARAMS      | ``                  | expected {put:
             module.call   | ['staking',{'leave':{}}]    | INVALID_PARAMS      | ``                  | quorate validator
@@ -78,40 +100,64 @@ assertThatIOException().isThrownBy(() -> client.query("counter", StringValue.of(
             subscribe     | ['events']                  | INVALID_PARAMS      | ``                  | "module" is required
             subscribe     | {'topic':'calls','module':'x'} | INVALID_PARAMS   | ``                  | has no module "x"
             """)
-void anErrorHasItsCodesAndItsReason(String method, String params, ErrorCode error, String code, String reason) {
-JsonNode answer = ask(method, params);
+    void anErrorHasItsCodesAndItsReason(String method, String params, ErrorCode error, String code, String reason) {
+        JsonNode answer = ask(method, params);
 
-assertThat(answer.at("/error/message").asText()).contains(reason);
-assertThat(answer.at("/error/code").asInt()).isEqualTo(error.number());
-assertThat(answer.at("/error/data/code").asText()).isEqualTo(code);
-}
+        assertThat(answer.at("/error/message").asText()).contains(reason);
+        assertThat(answer.at("/error/code").asInt()).isEqualTo(error.number());
+        assertThat(answer.at("/error/data/code").asText()).isEqualTo(code);
+    }
 
-@Test void malformedCallsDoNotOpenTheCircuitBreaker() {
-for (int i = 0; i < 20; i++) { assertThat(count("").has("error")).isTrue(); }
+    @Test
+    void aCallBeyondTheLimitsOfTheParserIsNotReportedAsMalformed() {
+        ObjectNode call = Json.object().put("module", "counter").put("call", "x".repeat(600_000));
 
-assertThat(ask("system.register", "['web-1']").at("/result/registered").asBoolean()).isTrue();
-}
+        assertThatThrownBy(() -> client.call("module.call", call, ModuleAnswers.Called.class))
+                .hasMessageStartingWith("the request exceeds a limit: ");
+    }
 
-@Test void subscribersGetTheEventsAndSuccessfulCallsOfOneModule() {
-try (TestSocket events = new TestSocket(counter.server().address()); TestSocket calls = new TestSocket(counter.server().address())) {
-events.call("subscribe", "{'topic':'events','module':'counter'}");
-calls.call("subscribe", "{'topic':'calls','module':'counter'}");
+    @Test
+    void malformedCallsDoNotOpenTheCircuitBreaker() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(count("").has("error")).isTrue();
+        }
 
-assertThat(ask("system.register", "['web-2']").has("result")).isTrue();
-assertThat(count("step").has("error")).isTrue();
-ObjectNode called = (ObjectNode) count("b").get("result");
+        assertThat(ask("system.register", "['web-1']").at("/result/registered").asBoolean())
+                .isTrue();
+    }
 
-assertThat(events.notification().get("event")).hasToString("{\"name\":\"counter.counted\",\"fields\":{\"name\":\"b\"}}");
-assertThat(calls.notification().get("event")).isEqualTo(called.retain("txId", "sender", "result").put("call", "b"));
-}}
+    @Test
+    void subscribersGetTheEventsAndSuccessfulCallsOfOneModule() {
+        try (TestSocket events = new TestSocket(counter.server().address());
+                TestSocket calls = new TestSocket(counter.server().address())) {
+            events.call("subscribe", "{'topic':'events','module':'counter'}");
+            calls.call("subscribe", "{'topic':'calls','module':'counter'}");
 
-@Test void aReceiptOfAnEntryProvesNoOtherTableKeyOrValue() throws Exception {
-OfflineVerifier verifier = new OfflineVerifier(GenesisFormat.read(counter.genesisFile()));
-Receipt receipt = client.receipt(new About.TableEntry(CounterModule.COUNTS, "step"), Optional.empty());
-String text = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
+            assertThat(ask("system.register", "['web-2']").has("result")).isTrue();
+            assertThat(count("step").has("error")).isTrue();
+            ObjectNode called = (ObjectNode) count("b").get("result");
 
-assertThat(verifier.verify(ReceiptJson.write(receipt), Optional.empty())).isInstanceOf(Outcome.Proven.class);
-for (String forged : List.of(text.replace("counter/counts", "counter/other"), text.replace("\"step\"", "\"stop\""), text.replace("\"0801\"", "\"0802\""))) {
-assertThat(verifier.verify(forged.getBytes(StandardCharsets.UTF_8), Optional.empty())).isInstanceOf(Outcome.Refused.class);
-}}
+            assertThat(events.notification().get("event"))
+                    .hasToString("{\"name\":\"counter.counted\",\"fields\":{\"name\":\"b\"}}");
+            assertThat(calls.notification().get("event"))
+                    .isEqualTo(called.retain("txId", "sender", "result").put("call", "b"));
+        }
+    }
+
+    @Test
+    void aReceiptOfAnEntryProvesNoOtherTableKeyOrValue() throws Exception {
+        OfflineVerifier verifier = new OfflineVerifier(GenesisFormat.read(counter.genesisFile()));
+        Receipt receipt = client.receipt(new About.TableEntry(CounterModule.COUNTS, "step"), Optional.empty());
+        String text = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
+
+        assertThat(verifier.verify(ReceiptJson.write(receipt), Optional.empty()))
+                .isInstanceOf(Outcome.Proven.class);
+        for (String forged : List.of(
+                text.replace("counter/counts", "counter/other"),
+                text.replace("\"step\"", "\"stop\""),
+                text.replace("\"0801\"", "\"0802\""))) {
+            assertThat(verifier.verify(forged.getBytes(StandardCharsets.UTF_8), Optional.empty()))
+                    .isInstanceOf(Outcome.Refused.class);
+        }
+    }
 }

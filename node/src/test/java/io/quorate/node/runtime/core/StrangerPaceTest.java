@@ -134,7 +134,9 @@ class StrangerPaceTest {
 
     @Test
     void asManyAccusationsAsABlockTakesCostASecond() {
-        Transaction accusation = transaction(1, Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
+        Transaction accusation = transaction(
+                1,
+                Operation.of(SubmitEvidence.MODULE, Empty.getDefaultInstance()).encode());
         assertThat(SubmitEvidence.isAloneIn(accusation)).isTrue();
         assertThat(Application.MAX_ACCUSATIONS * StrangerPace.price(accusation)).isGreaterThan(StrangerPace.RATE);
     }

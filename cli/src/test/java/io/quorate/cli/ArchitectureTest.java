@@ -15,9 +15,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.quorate.protocol.codec.StoredForms;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,11 +30,15 @@ import org.junit.jupiter.api.Test;
 class ArchitectureTest {
     private static final String CRYPTO = "io.quorate.crypto..";
     private static final String PROTOCOL = "io.quorate.protocol..";
+    private static final String CHAIN = "io.quorate.chain..";
+    private static final String API = "io.quorate.api..";
+    private static final String NODE = "io.quorate.node..";
     private static final String LEDGER = "io.quorate.ledger..";
     private static final String STORAGE = "io.quorate.storage..";
     private static final String CLIENT = "io.quorate.client..";
     private static final String SIMULATOR = "io.quorate.simulator..";
-    private static final String[] PURE = {PROTOCOL, LEDGER};
+    private static final String ROOT = "(root)";
+    private static final String[] PURE = {PROTOCOL, CHAIN, LEDGER};
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -44,7 +51,18 @@ class ArchitectureTest {
         Set<String> modules = CLASSES.stream()
                 .map(each -> each.getPackageName().split("\\.", 4)[2])
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(modules).contains("cli", "client", "crypto", "ledger", "node", "protocol", "simulator", "storage");
+        assertThat(modules)
+                .contains(
+                        "api",
+                        "chain",
+                        "cli",
+                        "client",
+                        "crypto",
+                        "ledger",
+                        "node",
+                        "protocol",
+                        "simulator",
+                        "storage");
     }
 
     @Test
@@ -58,8 +76,102 @@ class ArchitectureTest {
     }
 
     @Test
-    void ledgerDependsOnlyOnProtocolAndCrypto() {
-        assertDependsOnlyOn(LEDGER, LEDGER, PROTOCOL, CRYPTO);
+    void chainDependsOnlyOnProtocolAndCrypto() {
+        assertDependsOnlyOn(CHAIN, CHAIN, PROTOCOL, CRYPTO);
+    }
+
+    @Test
+    void ledgerDependsOnlyOnChainAndBelow() {
+        assertDependsOnlyOn(LEDGER, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+    }
+
+    @Test
+    void theModuleInterfaceDoesNotDependOnItsImplementation() {
+        assertDependsOnlyOn(
+                "io.quorate.chain.module..",
+                "io.quorate.chain.module..",
+                "io.quorate.chain.proto..",
+                "io.quorate.protocol.types..",
+                CRYPTO);
+    }
+
+    /** They have no access that a user's module lacks. The root package of ledger assembles and queries them. */
+    @Test
+    void theBuiltInModulesUseOnlyTheModuleInterface() {
+        assertDependsOnlyOn(
+                "io.quorate.ledger.*..",
+                "io.quorate.ledger.*..",
+                "io.quorate.chain.module..",
+                "io.quorate.protocol.types..",
+                CRYPTO);
+    }
+
+    @Test
+    void apiDependsOnlyOnThePureModules() {
+        assertDependsOnlyOn(API, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+    }
+
+    @Test
+    void theNodeDoesNotDependOnTheClient() {
+        assertDependsOnlyOn(NODE, NODE, STORAGE, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
+    }
+
+    /** The one exception, StrangerPace, decodes operations to estimate their cost. */
+    @Test
+    void inTheNodeOnlyTheRpcMethodsOfTheBuiltInModulesUseLedger() {
+        noClasses()
+                .that()
+                .resideInAPackage(NODE)
+                .and()
+                .resideOutsideOfPackage("io.quorate.node.rpc.builtin..")
+                .and(not(named("io.quorate.node.runtime.core.StrangerPace")))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(LEDGER)
+                .check(CLASSES);
+    }
+
+    @Test
+    void storageHasLayers() {
+        assertLayers("storage", ROOT, "journal rocks", "state", "blocks", "snapshot");
+    }
+
+    @Test
+    void theNodeHasLayers() {
+        assertLayers(
+                "node",
+                "transport",
+                "memory",
+                "limits http p2p health",
+                "config dashboard",
+                "log metrics snapshot",
+                "runtime",
+                "rpc",
+                "daemon");
+    }
+
+    @Test
+    void theCommandLineHasLayers() {
+        assertLayers(
+                "cli",
+                "terminal",
+                "options rpc",
+                "audit bench genesis keys node simulate status",
+                "devnet store transactions",
+                "decisions validators",
+                ROOT);
+    }
+
+    /** The log and the metrics read the model, so that they cannot disagree with RPC. */
+    @Test
+    void theHealthModelWritesNeitherLogNorMetrics() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorate.node.health..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.slf4j..", "io.micrometer..")
+                .check(CLASSES);
     }
 
     @Test
@@ -68,8 +180,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void theClientDependsOnlyOnProtocolAndLedger() {
-        assertDependsOnlyOn(CLIENT, CLIENT, LEDGER, PROTOCOL, CRYPTO);
+    void theClientDependsOnlyOnApiAndBelow() {
+        assertDependsOnlyOn(CLIENT, CLIENT, API, LEDGER, CHAIN, PROTOCOL, CRYPTO);
     }
 
     /** Verifying a receipt must work without a node, so it must not use the network or files. */
@@ -89,8 +201,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void theSimulatorDependsOnlyOnProtocolAndLedger() {
-        assertDependsOnlyOn(SIMULATOR, SIMULATOR, LEDGER, PROTOCOL, CRYPTO);
+    void theSimulatorDependsOnlyOnThePureModules() {
+        assertDependsOnlyOn(SIMULATOR, SIMULATOR, LEDGER, CHAIN, PROTOCOL, CRYPTO);
     }
 
     @Test
@@ -124,10 +236,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void ledgerUsesOnlyProtocolsPortsTypesAndVerification() {
+    void chainAndLedgerUseOnlyProtocolsPortsTypesAndVerification() {
         classes()
                 .that()
-                .resideInAPackage(LEDGER)
+                .resideInAnyPackage(CHAIN, LEDGER)
                 .should()
                 .onlyDependOnClassesThat(not(resideInAPackage(PROTOCOL))
                         .or(resideInAnyPackage("io.quorate.protocol.port..", "io.quorate.protocol.types.."))
@@ -193,14 +305,14 @@ class ArchitectureTest {
     void heavyLibrariesAreUsedInOneModuleOnly() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(STORAGE)
+                .resideOutsideOfPackage("io.quorate.storage.rocks..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.rocksdb..")
                 .check(CLASSES);
         noClasses()
                 .that()
-                .resideInAnyPackage(CRYPTO, PROTOCOL, LEDGER, STORAGE, SIMULATOR, CLIENT)
+                .resideInAnyPackage(CRYPTO, PROTOCOL, CHAIN, LEDGER, API, STORAGE, SIMULATOR, CLIENT)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.netty..", "io.micrometer..", "picocli..")
@@ -211,7 +323,7 @@ class ArchitectureTest {
     void theDaemonKnowsNeitherTheCommandLineNorTheSimulator() {
         noClasses()
                 .that()
-                .resideInAPackage("io.quorate.node..")
+                .resideInAPackage(NODE)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quorate.cli..", SIMULATOR, "picocli..")
@@ -231,6 +343,34 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("io.quorate.(**)").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** Every package of a module is in one of the layers, lowest first, and uses only those of lower layers. */
+    private static void assertLayers(String module, String... layers) {
+        String root = "io.quorate." + module;
+        List<String> below = new ArrayList<>();
+        for (String layer : layers) {
+            List<String> packages = Stream.of(layer.split(" "))
+                    .map(name -> name.equals(ROOT) ? root : root + "." + name + "..")
+                    .toList();
+            for (String each : packages) {
+                classes()
+                        .that()
+                        .resideInAPackage(each)
+                        .should()
+                        .onlyDependOnClassesThat(not(resideInAPackage(root + ".."))
+                                .or(resideInAPackage(each))
+                                .or(resideInAnyPackage(below.toArray(String[]::new))))
+                        .check(CLASSES);
+            }
+            below.addAll(packages);
+        }
+        classes()
+                .that()
+                .resideInAPackage(root + "..")
+                .should()
+                .resideInAnyPackage(below.toArray(String[]::new))
+                .check(CLASSES);
     }
 
     private static void assertDependsOnlyOn(String module, String... allowed) {

@@ -30,6 +30,15 @@ import org.jspecify.annotations.Nullable;
  * <p>New directories get mode 0700; existing ones keep their mode. Thread-safe.
  */
 public final class BasePath implements AutoCloseable {
+    /** The file that identifies the signing journal. */
+    public static final String JOURNAL_MARKER = "journal.id";
+
+    /** The directory in which a snapshot is restored. */
+    public static final String STAGING = "restoring";
+
+    /** The file in {@link #STAGING} that holds the height of a complete store. */
+    public static final String SEAL = "sealed";
+
     /** Version of the directory layout that this code reads and writes. */
     static final int FORMAT = 8;
 
@@ -129,6 +138,11 @@ public final class BasePath implements AutoCloseable {
 
     public Path database() {
         return root.resolve(DATABASE);
+    }
+
+    /** Whether a database has been created here. If not, a snapshot can be restored. */
+    public boolean hasDatabase() {
+        return Files.exists(database().resolve("CURRENT"));
     }
 
     public Path journal() {

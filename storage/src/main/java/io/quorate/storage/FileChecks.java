@@ -1,8 +1,6 @@
 package io.quorate.storage;
 
 import io.quorate.protocol.port.StorageException;
-import io.quorate.storage.journal.JournalMarker;
-import io.quorate.storage.snapshot.StagingDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -19,7 +17,7 @@ import java.util.stream.Stream;
 final class FileChecks {
     /** What is written at the top of a base path. The operator's own files may lie beside these. */
     private static final List<String> WRITTEN =
-            List.of("lock", "format.new", JournalMarker.NAME + ".new", StagingDirectory.SEAL + ".new");
+            List.of("lock", "format.new", BasePath.JOURNAL_MARKER + ".new", BasePath.SEAL + ".new");
 
     /** RocksDB never writes into such a file of an earlier process, and shares them with snapshots by hard links. */
     private static final Pattern IMMUTABLE = Pattern.compile("[0-9]+\\.(sst|log)|OPTIONS-[0-9]+|ingested");
@@ -42,7 +40,7 @@ final class FileChecks {
         } catch (IOException e) {
             throw new StorageException("cannot read base path " + root + BasePath.advised(e), e);
         }
-        Path staging = root.resolve(StagingDirectory.NAME);
+        Path staging = root.resolve(BasePath.STAGING);
         for (Path directory : List.of(staging, staging.resolve(BasePath.DATABASE))) {
             if (Files.isSymbolicLink(directory)) {
                 throw linked(directory);
@@ -55,7 +53,7 @@ final class FileChecks {
 
     /** Refuses pipes and devices among the files that are read, since reading one may never end. */
     static void requireNoSpecialFiles(Path root) {
-        List<Path> files = new ArrayList<>(List.of(root.resolve(JournalMarker.NAME)));
+        List<Path> files = new ArrayList<>(List.of(root.resolve(BasePath.JOURNAL_MARKER)));
         try {
             files.addAll(entries(root.resolve(BasePath.DATABASE)));
             files.addAll(entries(root.resolve(BasePath.JOURNAL)));

@@ -6,10 +6,9 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.Validators;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
-import io.quorate.node.health.KeyCheck;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.Progress;
-import io.quorate.node.health.StallDetector;
 import io.quorate.protocol.types.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +84,7 @@ record Diagnosis(Health health, Validators set) {
     }
 
     private String[] reasonAndAdvice() {
-        return health.reason().orElse("").split(StallDetector.ADVICE, 2);
+        return health.reason().orElse("").split(NodeHealth.ADVICE, 2);
     }
 
     private boolean isLeftBehind() {
@@ -119,7 +118,7 @@ record Diagnosis(Health health, Validators set) {
             return (halted
                             ? "finality has stalled here, so first start " + missing() + ", or fix the network; then "
                             : "")
-                    + KeyCheck.ADVICE;
+                    + NodeSigning.WRONG_KEY_ADVICE;
         }
         if (signing() == NodeSigning.SILENCED) {
             return "two nodes are using this validator's key: stop the duplicate permanently. If this node is"

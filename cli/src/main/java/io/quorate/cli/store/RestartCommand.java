@@ -18,7 +18,6 @@ import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.FileSigningJournal;
-import io.quorate.storage.snapshot.StoreRestorer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,7 +161,7 @@ public record RestartCommand(Terminal terminal) {
 
     private void initialize(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
         try (BasePath target = BasePath.lock(path)) {
-            if (!StoreRestorer.isPossible(target)) {
+            if (target.hasDatabase()) {
                 throw OperatorException.failure(
                         path + " already contains blocks: start the node if they belong to the new"
                                 + " chain, or choose another --base-path");

@@ -20,7 +20,6 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
-import io.quorate.storage.snapshot.StoreRestorer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -201,7 +200,7 @@ public record SnapshotCommand(Terminal terminal) {
 
     private static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, Path path) {
         try (BasePath base = BasePath.lock(path)) {
-            if (!StoreRestorer.isPossible(base)) {
+            if (base.hasDatabase()) {
                 throw OperatorException.failure(path + " already contains blocks: choose another --base-path");
             }
             FileSigningJournal.verify(base, verifier.genesis().chain());

@@ -112,17 +112,14 @@ public final class ValidatorKeyring implements VotingKeys {
      * @throws io.quorate.crypto.keystore.KeystoreException if a file cannot be moved; the node holds all keys anyway
      */
     public synchronized boolean begin(ValidatorSet set) {
-        Optional<Signer> named = in(set);
-        if (named.isEmpty()) {
-            return false;
+        Optional<Signer> replacement = shown.flatMap(key -> replacementFor(key.publicKey(), set));
+        if (replacement.isPresent()) {
+            shown = replacement;
         }
-        PublicKey key = named.get().publicKey();
-        boolean changes = !shown.map(Signer::publicKey).equals(Optional.of(key));
-        shown = named;
-        if (next.filter(key::equals).isPresent()) {
+        if (next.isPresent() && next.equals(in(set).map(Signer::publicKey))) {
             next = Optional.empty();
             keystore.orElseThrow().replace(CURRENT, NEXT, OLD);
         }
-        return changes;
+        return replacement.isPresent();
     }
 }

@@ -30,7 +30,7 @@ public record DiskHealth(Optional<Stall> stall, List<DatabaseDamage> damage) {
      * @param endedAgo empty while it still blocks
      */
     public record Stall(String target, Duration duration, Optional<Duration> endedAgo) {
-        Problem problem() {
+        public Problem problem() {
             long seconds = duration.toSeconds();
             return new Problem(
                     endedAgo.map(ago -> "the disk was stalled until " + ago.toSeconds() + " s ago: a write to " + target

@@ -13,14 +13,14 @@ public final class LeftBehindText {
         String reason = "this node is left behind at height " + height + ": peers have pruned the next block, and ";
         if (status instanceof SyncStatus.Downloading download) {
             return Optional.of(reason + "it is fetching the snapshot of block " + download.snapshot()
-                    + StallDetector.ADVICE + "wait: the node restarts from the snapshot when it is verified");
+                    + NodeHealth.ADVICE + "wait: the node restarts from the snapshot when it is verified");
         }
         if (status instanceof SyncStatus.Restored restored) {
             return Optional.of(reason + "it has verified the snapshot of block " + restored.snapshot()
-                    + StallDetector.ADVICE + "wait: the node is restarting");
+                    + NodeHealth.ADVICE + "wait: the node is restarting");
         }
         return status instanceof SyncStatus.Blocked blocked
-                ? Optional.of(reason + obstacle(blocked) + StallDetector.ADVICE + advice(blocked))
+                ? Optional.of(reason + obstacle(blocked) + NodeHealth.ADVICE + advice(blocked))
                 : Optional.empty();
     }
 

@@ -14,6 +14,11 @@ public enum NodeSigning {
     /** Only the node's disk is read, by {@code quorate inspect}. */
     STOPPED("is stopped, and its data are only read");
 
+    /** The remedy for {@link #WRONG_KEY}. */
+    public static final String WRONG_KEY_ADVICE =
+            "copy the keystore to a safe place, then restore it from a backup made after"
+                    + " the last key rotation; without one, leave and join again: see docs/lost-key.md";
+
     private final String text;
 
     NodeSigning(String text) {

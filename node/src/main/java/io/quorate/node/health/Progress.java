@@ -1,5 +1,7 @@
 package io.quorate.node.health;
 
+import java.time.Duration;
+
 /** What a node sees of its chain's progress. */
 public enum Progress {
     /** The height has neither changed nor stood still for long. */
@@ -18,6 +20,11 @@ public enum Progress {
     DISK_STALLED,
     /** The node does not run: its data are only read. */
     STOPPED;
+
+    /** The time without a finalized block after which a chain is stalled. An idle chain has one per interval, and a view may fail. */
+    static Duration stallTimeout(Duration blockInterval) {
+        return Duration.ofMillis(Math.max(10_000, 3 * blockInterval.toMillis()));
+    }
 
     /** Whether peers have blocks that this node lacks. */
     public boolean isBehind() {

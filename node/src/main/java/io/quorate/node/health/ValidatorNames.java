@@ -3,7 +3,6 @@ package io.quorate.node.health;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.metrics.MetricsObserver;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * validator rotates its key. An index alone identifies no validator, because sets change. Thread-safe if the sources
  * are.
  */
-public final class ValidatorNames implements MetricsObserver.Names {
+public final class ValidatorNames implements ValidatorLabels {
     private static final int DIGITS = 8;
 
     private final Map<PublicKey, String> genesisNames = new TreeMap<>();

@@ -1,5 +1,6 @@
 /**
- * The health of the node and of the validators that it sees, and the recent views.
+ * The health model, and the recent views. {@code ValidatorActivity} and {@code DiskMonitor} measure; {@code HealthMonitor}
+ * derives one immutable {@code NodeHealth} from them. Nothing here writes to the log, the metrics or the replica.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.health;

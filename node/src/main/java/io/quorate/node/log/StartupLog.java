@@ -3,7 +3,6 @@ package io.quorate.node.log;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.NodeConfig;
-import io.quorate.node.health.Tolerance;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.port.VotingKeys;

@@ -4,15 +4,13 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
-import io.quorate.node.health.LeaderClocks;
-import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
-import io.quorate.node.health.VotingActivity;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
-import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.storage.blocks.PendingWrite;
 import java.nio.file.Path;
@@ -136,35 +134,23 @@ public final class Instrumentation implements AutoCloseable {
         };
     }
 
-    /** Reports which validators of a set vote, and for how long the others have not. Call from one thread only. */
-    public void report(ValidatorSet set, VotingActivity activity) {
+    /** Updates the gauges of the node's health. Call from one thread only. */
+    public void report(NodeHealth health) {
         Map<String, Duration> silence = new TreeMap<>();
-        set.validators()
-                .forEach(validator -> silence.put(
-                        names.of(validator.key()),
-                        activity.silence(validator.key()).orElse(Duration.ZERO)));
+        Map<String, Duration> clocks = new TreeMap<>();
+        for (ValidatorHealth validator : health.validators()) {
+            silence.put(validator.name(), validator.silence().orElse(Duration.ZERO));
+            validator.clockOffset().ifPresent(offset -> clocks.put(validator.name(), offset));
+        }
+        metrics.signing(health.signing());
         metrics.silence(silence);
-        List<Validator> active = set.validators().stream()
-                .filter(validator -> activity.isActive(validator.key()))
-                .toList();
         metrics.activeParticipants(
-                active.size(),
-                active.stream()
-                        .mapToLong(validator -> validator.power().units())
-                        .sum());
-    }
-
-    /** Reports which clocks are wrong. Call from one thread only. */
-    public void report(LeaderClocks.Offsets clocks) {
-        Map<String, Duration> ahead = new TreeMap<>();
-        clocks.others().forEach((validator, offset) -> ahead.put(names.of(validator), offset));
-        metrics.clockOffset(clocks.own());
-        metrics.validatorClocks(ahead);
-    }
-
-    /** Reports whether this node signs. Call from one thread only. */
-    public void report(NodeSigning signing) {
-        metrics.signing(signing);
+                (int) health.validators().stream()
+                        .filter(ValidatorHealth::active)
+                        .count(),
+                health.power(ValidatorHealth::active).units());
+        metrics.clockOffset(health.clockOffset());
+        metrics.validatorClocks(clocks);
     }
 
     /** Adds the network traffic since the last call. Call from one thread only. */

@@ -2,6 +2,7 @@ package io.quorate.node.metrics;
 
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.ValidatorLabels;
 import io.quorate.node.memory.BoundedMap;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Refusal;
@@ -48,7 +49,7 @@ public final class MetricsObserver implements Observer {
 
     private final NodeMetrics metrics;
     private final LongSupplier nanos;
-    private final Names names;
+    private final ValidatorLabels names;
 
     private final NavigableMap<Round, RoundVotes> rounds = new TreeMap<>();
     private final Map<BlockId, Long> proposals = BoundedMap.fifo(MAX_PROPOSALS);
@@ -64,20 +65,11 @@ public final class MetricsObserver implements Observer {
      * @param nanos a monotonic clock, in nanoseconds
      * @param names labels of validators
      */
-    public MetricsObserver(NodeMetrics metrics, LongSupplier nanos, Names names) {
+    public MetricsObserver(NodeMetrics metrics, LongSupplier nanos, ValidatorLabels names) {
         this.metrics = metrics;
         this.nanos = nanos;
         this.names = names;
         this.lastFinality = nanos.getAsLong();
-    }
-
-    /** Looks up the labels of validators. */
-    public interface Names {
-        /** The label of the validator at an index of an epoch's set. */
-        String of(Epoch epoch, ValidatorIndex index);
-
-        /** The label of the validator with a key; the same as by its index. */
-        String of(PublicKey key);
     }
 
     private record Fault(String reason, String validator, String period) {}

@@ -6,9 +6,7 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
-import io.quorate.node.health.DiskHealth;
-import io.quorate.node.health.LeaderClocks;
-import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -29,7 +27,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.snapshot.Snapshots;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -64,12 +61,12 @@ public final class Node implements NodeService, AutoCloseable {
 
     /** Completes with the reason if the node stops by itself. */
     public CompletableFuture<Throwable> failure() {
-        return parts.failure;
+        return parts.termination.failure();
     }
 
     /** Completes with the halt height when the replica has halted there; the node may then be closed. */
     public CompletableFuture<Height> halted() {
-        return parts.halted;
+        return parts.termination.halted();
     }
 
     /**
@@ -77,7 +74,7 @@ public final class Node implements NodeService, AutoCloseable {
      * snapshot then replaces its database.
      */
     public CompletableFuture<Height> restored() {
-        return parts.restored;
+        return parts.termination.restored();
     }
 
     /** The node's metrics in Prometheus' text format. */
@@ -100,7 +97,7 @@ public final class Node implements NodeService, AutoCloseable {
         if (!nodes.isEmpty()) {
             parts.unreachableBootnodes.endCheck();
         }
-        parts.network.reserve(Wiring.addresses(nodes));
+        parts.network.reserve(PeerNetworks.addresses(nodes));
     }
 
     /** The port on which the node accepts peers. */
@@ -199,28 +196,20 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public Optional<String> unhealthy() {
-        if (parts.failure.isDone()) {
-            return Optional.of("it has stopped");
-        }
-        parts.stallDetector.check(consensus(), parts.peers.get());
-        NodeSigning signing = signing();
-        return signing.isFault() ? Optional.of("this validator " + signing.text()) : parts.stallDetector.reason();
-    }
-
-    @Override
-    public NodeSigning signing() {
-        return parts.keyCheck.signing(consensus().signing());
+    public NodeHealth health() {
+        return parts.termination.failure().isDone()
+                ? NodeHealth.stopped(consensus(), names(), parts.diskMonitor.health(), "it has stopped")
+                : parts.health.check(consensus(), peers());
     }
 
     @Override
     public Progress progress() {
-        return parts.stallDetector.progress();
+        return parts.health.progress();
     }
 
     @Override
     public boolean isOutdated(BlockHeader newest) {
-        return parts.stallDetector.isOutdated(newest);
+        return parts.health.isOutdated(newest);
     }
 
     @Override
@@ -234,38 +223,13 @@ public final class Node implements NodeService, AutoCloseable {
     }
 
     @Override
-    public DiskHealth disk() {
-        return parts.diskMonitor.health();
-    }
-
-    @Override
     public boolean isDiskLow() {
         return parts.diskReserve.isReached();
     }
 
     @Override
-    public Optional<PublicKey> lackedKey() {
-        return parts.keyCheck.lacked();
-    }
-
-    @Override
-    public Map<PublicKey, Long> flooding() {
-        return parts.signatureLoad.flooding();
-    }
-
-    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return parts.network.banOf(validator);
-    }
-
-    @Override
-    public Optional<Duration> silence(PublicKey validator) {
-        return parts.votingActivity.silence(validator);
-    }
-
-    @Override
-    public LeaderClocks.Offsets clocks() {
-        return parts.leaderClocks.offsets();
     }
 
     /** Stops the node cleanly. */

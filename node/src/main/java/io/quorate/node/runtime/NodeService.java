@@ -3,9 +3,7 @@ package io.quorate.node.runtime;
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.config.ValidatorKeyring;
-import io.quorate.node.health.DiskHealth;
-import io.quorate.node.health.LeaderClocks;
-import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentViews;
@@ -26,7 +24,6 @@ import io.quorate.protocol.types.TransactionId;
 import io.quorate.storage.snapshot.Snapshots;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -41,9 +38,6 @@ public interface NodeService {
 
     /** The keys that this node votes with. A rotation adds one. */
     ValidatorKeyring votingKeys();
-
-    /** The key that the validator set names for this node's account, if the node lacks it. */
-    Optional<PublicKey> lackedKey();
 
     /** Whether the disk is so full that strangers may not submit transactions. */
     boolean isDiskLow();
@@ -123,30 +117,10 @@ public interface NodeService {
      */
     CompletableFuture<Removal> removeOld(long keep);
 
-    /** Why the node does not follow the chain; empty if it does. */
-    Optional<String> unhealthy();
+    /** Assesses the node's health now. May read the state, so it is not for event loops. */
+    NodeHealth health();
 
-    /** What is wrong with the node's disk. */
-    DiskHealth disk();
-
-    /** Why {@code /health} fails: the node does not follow the chain, or does so with a damaged database. */
-    default Optional<String> healthProblem() {
-        return unhealthy().or(() -> disk().damageProblem().map(DiskHealth.Problem::text));
-    }
-
-    /** Why the node should get no traffic, and the next validator should not be restarted yet; empty if it is ready. */
-    default Optional<String> notReady() {
-        return unhealthy()
-                .or(() -> consensus().syncTarget().map(target -> "catching up to height " + target))
-                .or(() -> Optional.of(signing())
-                        .filter(NodeSigning::isStarting)
-                        .map(state -> "this validator " + state.text()));
-    }
-
-    /** Whether the node signs votes, and if not, why. */
-    NodeSigning signing();
-
-    /** Whether new blocks become final, as far as this node sees. */
+    /** The progress at the last health check, which runs about once a second. Cheap. */
     Progress progress();
 
     /** Whether a node that follows a live chain would have a newer final block than this one by now. */
@@ -163,17 +137,8 @@ public interface NodeService {
     /** The names of validators. */
     ValidatorNames names();
 
-    /** How long a validator has been silent while others voted; empty if it votes. */
-    Optional<Duration> silence(PublicKey validator);
-
-    /** The validators that send far more signatures than the chain needs, with their signatures per second. */
-    Map<PublicKey, Long> flooding();
-
     /** This node's ban of a validator's node; empty if it has none. */
     Optional<PeerNetwork.Ban> banOf(PublicKey validator);
-
-    /** The clocks of the validators and of this machine. */
-    LeaderClocks.Offsets clocks();
 
     /**
      * Result of removing old blocks.

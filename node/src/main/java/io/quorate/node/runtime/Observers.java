@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  * Forwards events to several observers, in order. Events carry what hostile validators have signed. So an observer that
  * only reports, and throws, loses that event and nothing else: the node goes on. Used by the replica's thread only.
  */
-public final class Observers implements Observer {
+final class Observers implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
     private final List<Observer> reporting;
@@ -41,7 +41,7 @@ public final class Observers implements Observer {
      *
      * @param working those without which the node would be wrong; what they throw stops it
      */
-    public Observers(List<Observer> reporting, List<Observer> working) {
+    Observers(List<Observer> reporting, List<Observer> working) {
         this.reporting = List.copyOf(reporting);
         this.working = List.copyOf(working);
     }

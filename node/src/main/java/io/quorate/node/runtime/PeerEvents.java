@@ -1,6 +1,7 @@
 package io.quorate.node.runtime;
 
-import io.quorate.node.health.SignatureLoad;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.limits.LoadShedding;
 import io.quorate.node.log.PeerLog;
 import io.quorate.node.metrics.NodeMetrics;
@@ -19,6 +20,8 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -28,7 +31,8 @@ import java.util.function.Predicate;
 record PeerEvents(
         PeerRateLimiter rateLimiter,
         VerifierPool verifierPool,
-        SignatureLoad signatureLoad,
+        ValidatorActivity activity,
+        Function<PeerId, Optional<PublicKey>> validators,
         Inbox inbox,
         Published published,
         PeerHeights heights,
@@ -71,7 +75,7 @@ record PeerEvents(
 
     @Override
     public void received(PeerId peer, Message message, int bytes) {
-        signatureLoad.received(peer, message);
+        validators.apply(peer).ifPresent(key -> activity.received(key, message.signatureCount()));
         if (!rateLimiter.admit(peer, message) || isShed(peer, message)) {
             return;
         }

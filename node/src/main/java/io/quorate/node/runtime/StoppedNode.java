@@ -9,7 +9,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.DiskHealth;
-import io.quorate.node.health.LeaderClocks;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -199,13 +199,8 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public Optional<String> unhealthy() {
-        return Optional.of(STOPPED);
-    }
-
-    @Override
-    public NodeSigning signing() {
-        return NodeSigning.STOPPED;
+    public NodeHealth health() {
+        return NodeHealth.stopped(snapshot, names, new DiskHealth(Optional.empty(), store.damage()), STOPPED);
     }
 
     @Override
@@ -224,39 +219,13 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     }
 
     @Override
-    public DiskHealth disk() {
-        return new DiskHealth(Optional.empty(), store.damage());
-    }
-
-    @Override
     public boolean isDiskLow() {
         return false;
     }
 
     @Override
-    public Optional<PublicKey> lackedKey() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<PublicKey, Long> flooding() {
-        return Map.of();
-    }
-
-    @Override
     public Optional<PeerNetwork.Ban> banOf(PublicKey validator) {
         return Optional.empty();
-    }
-
-    /** A stopped node hears nobody, so it accuses nobody of silence. */
-    @Override
-    public Optional<Duration> silence(PublicKey validator) {
-        return Optional.empty();
-    }
-
-    @Override
-    public LeaderClocks.Offsets clocks() {
-        return LeaderClocks.Offsets.NONE;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.quorate.node.runtime;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.p2p.FailedConnection;
 import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.PeerId;
 import java.util.Map;
 import java.util.Optional;
@@ -70,5 +72,12 @@ final class UnreachableBootnodes {
         return Optional.of(refusals.entrySet().stream()
                 .map(refusal -> refusal.getKey() + ": " + refusal.getValue())
                 .collect(Collectors.joining("; ")));
+    }
+
+    /** Why the node must stop: no bootnode works, and it has neither a block nor a known peer. */
+    Optional<String> fatalError(Genesis genesis, Height height, long knownPeers) {
+        return reason().filter(reason -> height.equals(Height.ZERO) && knownPeers == 0)
+                .map(reason -> "no bootnode leads to chain " + genesis.name() + " ("
+                        + genesis.chain().shortHex() + "): correct --bootnodes or --chain; " + reason);
     }
 }

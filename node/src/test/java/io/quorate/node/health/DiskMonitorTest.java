@@ -3,6 +3,8 @@ package io.quorate.node.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.health.DiskHealth.Problem;
+import io.quorate.node.log.DiskLog;
+import io.quorate.node.rpc.LogCapture;
 import io.quorate.storage.blocks.PendingWrite;
 import io.quorate.storage.rocks.DatabaseDamage;
 import java.util.List;
@@ -13,10 +15,11 @@ class DiskMonitorTest {
     private final PendingWrite pending = new PendingWrite();
     private List<DatabaseDamage> damage = List.of();
     private final DiskMonitor monitor = new DiskMonitor(pending::current, () -> damage);
+    private final DiskLog diskLog = new DiskLog();
 
     private void sample(int times) {
         for (int i = 0; i < times; i++) {
-            monitor.sample();
+            diskLog.report(monitor.sample());
         }
     }
 
@@ -54,5 +57,19 @@ class DiskMonitorTest {
 
         damage = List.of(new DatabaseDamage("000007.sst", "block checksum mismatch", true));
         assertThat(monitor.health().damageProblem().orElseThrow().remedy()).contains(DatabaseDamage.REPLACE);
+    }
+
+    @Test
+    void theStartAndTheEndOfAStallAreLoggedOnce() {
+        try (LogCapture log = new LogCapture("quorate.storage")) {
+            pending.run("the test file", () -> sample(31));
+            sample(3);
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("the test file"))
+                    .satisfiesExactly(
+                            start -> assertThat(start).contains("for 5 s", "iostat"),
+                            end -> assertThat(end).endsWith("took 30 s"));
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.node.EmptyBlocks;
+import io.quorate.node.health.ValidatorLabels;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Certificate;
@@ -32,7 +33,7 @@ class MetricsObserverTest {
 
     private final NodeMetrics metrics = MetricsFixture.metrics();
     private final AtomicLong nanos = new AtomicLong();
-    private final MetricsObserver observer = new MetricsObserver(metrics, nanos::get, new MetricsObserver.Names() {
+    private final MetricsObserver observer = new MetricsObserver(metrics, nanos::get, new ValidatorLabels() {
         @Override
         public String of(Epoch epoch, ValidatorIndex index) {
             return "v" + index;

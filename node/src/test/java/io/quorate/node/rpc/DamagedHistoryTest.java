@@ -67,7 +67,7 @@ class DamagedHistoryTest {
                 String address = LocalNodes.bootnodes(alice).get("bootnodes");
                 try (Node follower = LocalNodes.start(nodes.config(
                         DAVE, Map.of("validator", "false", "reserved-nodes", address, "reserved-only", "true")))) {
-                    await(() -> !alice.disk().damage().isEmpty());
+                    await(() -> !alice.health().disk().damage().isEmpty());
                     write(alice);
                     follower.reserve(List.of(address, LocalNodes.bootnodes(bob).get("bootnodes")));
                     await(() -> follower.durable().isAfter(old.height()));
@@ -80,8 +80,8 @@ class DamagedHistoryTest {
             try (Node alice = LocalNodes.start(config)) {
                 write(alice);
                 assertThat(alice.blocks().block(old.height())).contains(old.block());
-                assertThat(alice.disk()).extracting(DiskHealth::damage).isEqualTo(List.of());
-                await(() -> alice.healthProblem().isEmpty());
+                assertThat(alice.health().disk()).extracting(DiskHealth::damage).isEqualTo(List.of());
+                await(() -> alice.health().unhealthy().isEmpty());
             }
         }
     }
@@ -130,7 +130,7 @@ class DamagedHistoryTest {
     }
 
     private FinalTransaction write(Node node) throws Exception {
-        await(() -> node.failure().isDone() || node.notReady().isEmpty());
+        await(() -> node.failure().isDone() || node.health().notReady().isEmpty());
         assertThat(node.failure()).isNotDone();
         Transaction transaction = LocalNodes.value(node, values++);
         assertThat(node.submit(transaction).get(1, TimeUnit.MINUTES)).isEmpty();

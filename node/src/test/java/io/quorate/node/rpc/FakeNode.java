@@ -10,7 +10,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.DiskHealth;
-import io.quorate.node.health.LeaderClocks;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
@@ -19,6 +19,7 @@ import io.quorate.node.health.RecentViews.Arrival;
 import io.quorate.node.health.RecentViews.Entered;
 import io.quorate.node.health.RecentViews.Finalized;
 import io.quorate.node.health.RecentViews.LastVote;
+import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.memory.UnverifiedMemory;
 import io.quorate.node.p2p.PeerNetwork;
@@ -60,6 +61,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VoteKind;
@@ -116,7 +118,8 @@ public final class FakeNode implements NodeService, BlockStore {
     private NodeSigning signing = NodeSigning.SIGNING;
     private Optional<String> unhealthy = Optional.empty();
     private final Map<PublicKey, Duration> silence = new TreeMap<>();
-    private LeaderClocks.Offsets clocks = LeaderClocks.Offsets.NONE;
+    private Map<PublicKey, Duration> clocks = Map.of();
+    private Duration ownClock = Duration.ZERO;
     private Optional<Long> syncTarget = Optional.empty();
     private Optional<Long> credibleTarget = Optional.empty();
     private Behaviour behaviour = transaction -> new Fate.Silence();
@@ -508,18 +511,40 @@ public final class FakeNode implements NodeService, BlockStore {
         return List.copyOf(operatorCalls);
     }
 
-    @Override
-    public synchronized NodeSigning signing() {
-        return signing;
-    }
-
     synchronized void signing(NodeSigning state) {
         signing = state;
     }
 
     @Override
-    public synchronized Optional<String> unhealthy() {
-        return unhealthy;
+    public synchronized NodeHealth health() {
+        ReplicaSnapshot replica = consensus();
+        ValidatorSet set = replica.epoch().set();
+        List<ValidatorHealth> validators = new ArrayList<>();
+        for (ValidatorIndex index : set.indexes()) {
+            PublicKey key = set.get(index).key();
+            boolean connected = replica.self().equals(Optional.of(index))
+                    || peers().get(0).key().equals(Optional.of(key));
+            validators.add(new ValidatorHealth(
+                    index,
+                    names().of(key),
+                    set.get(index).power(),
+                    connected ? ValidatorHealth.Connection.CONNECTED : ValidatorHealth.Connection.DISCONNECTED,
+                    connected,
+                    Optional.ofNullable(silence.get(key)),
+                    Optional.ofNullable(clocks.get(key)),
+                    Optional.empty()));
+        }
+        return new NodeHealth(
+                replica,
+                peers(),
+                progress(),
+                unhealthy,
+                unhealthy.isPresent(),
+                signing,
+                Optional.empty(),
+                ownClock,
+                validators,
+                DiskHealth.GOOD);
     }
 
     @Override
@@ -535,39 +560,14 @@ public final class FakeNode implements NodeService, BlockStore {
         return new ValidatorNames(genesis(), epoch -> epoch(epoch).map(EpochStart::set), () -> blocks().state());
     }
 
-    @Override
-    public synchronized Optional<Duration> silence(PublicKey validator) {
-        return Optional.ofNullable(silence.get(validator));
-    }
-
-    @Override
-    public synchronized LeaderClocks.Offsets clocks() {
-        return clocks;
-    }
-
     /** Lets the disk be nearly full from now on. */
     public void fillDisk() {
         diskLow = true;
     }
 
     @Override
-    public DiskHealth disk() {
-        return DiskHealth.GOOD;
-    }
-
-    @Override
     public boolean isDiskLow() {
         return diskLow;
-    }
-
-    @Override
-    public Optional<PublicKey> lackedKey() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<PublicKey, Long> flooding() {
-        return Map.of();
     }
 
     @Override
@@ -580,7 +580,8 @@ public final class FakeNode implements NodeService, BlockStore {
         silence.put(validator, time);
     }
 
-    synchronized void measure(LeaderClocks.Offsets measured) {
+    synchronized void measure(Duration own, Map<PublicKey, Duration> measured) {
+        ownClock = own;
         clocks = measured;
     }
 

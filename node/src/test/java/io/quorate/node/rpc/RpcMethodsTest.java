@@ -10,7 +10,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.quorum.QuorumOperation;
-import io.quorate.node.health.LeaderClocks;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.StoredForms;
@@ -540,9 +539,9 @@ class RpcMethodsTest {
         PublicKey bob = DevelopmentKeys.BOB.validator().publicKey();
         rpc.node.silence(alice, Duration.ofSeconds(40));
         rpc.node.silence(bob, Duration.ofSeconds(42));
-        rpc.node.measure(new LeaderClocks.Offsets(
+        rpc.node.measure(
                 Duration.ofMillis(-30),
-                new TreeMap<>(Map.of(alice, Duration.ofMillis(900), bob, Duration.ofMillis(-5_000)))));
+                new TreeMap<>(Map.of(alice, Duration.ofMillis(900), bob, Duration.ofMillis(-5_000))));
         JsonNode health = rpc.result("consensus.health", "[]");
 
         assertThat(health.get("notVoting").findValuesAsText("name")).containsExactly("bob");

@@ -177,7 +177,7 @@ class SnapshotSyncTest {
             try (Node alice = LocalNodes.start(config)) {
                 snapshot = alice.restored().get(2, TimeUnit.MINUTES);
                 assertThat(alice.blocks().block(new Height(1))).isPresent();
-                assertThat(alice.unhealthy().orElseThrow()).contains("left behind");
+                assertThat(alice.health().unhealthy().orElseThrow()).contains("left behind");
             }
             Object journal = Files.getAttribute(directory.resolve("alice/journal"), "fileKey");
             try (Node alice = LocalNodes.start(config)) {

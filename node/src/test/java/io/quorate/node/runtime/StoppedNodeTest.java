@@ -52,7 +52,7 @@ class StoppedNodeTest {
             assertThat(node.consensus().head().height()).isEqualTo(new Height(3));
             assertThat(node.blocks().block(new Height(2))).isPresent();
             assertThat(node.durable()).isEqualTo(new Height(3));
-            assertThat(node.unhealthy()).isPresent();
+            assertThat(node.health().unhealthy()).isPresent();
             assertThat(node.submit(LocalNodes.value(node, 1)).get())
                     .hasValueSatisfying(refusal -> assertThat(refusal.message()).contains("stopped"));
         }

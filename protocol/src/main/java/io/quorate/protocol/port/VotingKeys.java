@@ -25,6 +25,14 @@ public interface VotingKeys {
                 .findFirst();
     }
 
+    /**
+     * The key that a node switches to when an epoch with this set begins. Empty if it keeps the active one, which it also
+     * does while it is outside the set. After a switch, the node must prove the new key to its peers.
+     */
+    default Optional<Signer> replacementFor(PublicKey active, ValidatorSet set) {
+        return in(set).filter(key -> !key.publicKey().equals(active));
+    }
+
     /** Whether a key is held. */
     default boolean holds(PublicKey key) {
         return held().stream().anyMatch(signer -> signer.publicKey().equals(key));

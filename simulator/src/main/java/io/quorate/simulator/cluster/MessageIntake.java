@@ -1,10 +1,13 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.PeerRateLimiter;
+import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.replica.Replica;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.Vote;
 import java.util.List;
@@ -68,8 +71,26 @@ final class MessageIntake {
                 node.sync().ifPresent(sync -> sync.step(Ingress.snapshot(from.id(), snapshot)));
             }
         } else if (node.isRunning() && rateLimiter.admit(from.id(), message)) {
-            check(from, message);
+            check(from, filter(from, message));
         }
+    }
+
+    /** As in the daemon, a peer outside the validator set is untrusted. */
+    private Message filter(SimulatedNode from, Message message) {
+        if (!(message instanceof Message.TransactionsMessage batch)) {
+            return message;
+        }
+        EpochSets sets = node.replica().orElseThrow().epochSets();
+        if (sets.get(sets.latest()).flatMap(set -> set.indexOf(from.key())).isPresent()) {
+            return message;
+        }
+        TransactionFilter filter = new TransactionFilter(world.application(), node.history());
+        BlockTime now = node.clock().at(world.queue().now());
+        return new Message.TransactionsMessage(
+                batch.round(),
+                batch.transactions().stream()
+                        .filter(transaction -> !filter.dropsUntrusted(transaction, now, false))
+                        .toList());
     }
 
     /** Checks the messages again that waited for the epoch that has begun. */

@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import java.util.ArrayList;
@@ -60,7 +61,23 @@ final class ReplicaObserver implements Observer {
     }
 
     @Override
+    public void cast(Vote vote) {
+        node.sync().ifPresent(sync -> sync.lag().cast(vote));
+    }
+
+    @Override
+    public void counted(Vote vote) {
+        node.sync().ifPresent(sync -> sync.lag().counted(vote));
+    }
+
+    @Override
+    public void heard(Vote vote) {
+        node.sync().ifPresent(sync -> sync.lag().heard(vote));
+    }
+
+    @Override
     public void entered(Round round, ValidatorIndex leader, Optional<Certificate> by) {
+        node.sync().ifPresent(sync -> sync.lag().entered(round, leader, by));
         if (node.isHonest()) {
             world.checker().entered(node.validator(), round);
             world.progressCheck()

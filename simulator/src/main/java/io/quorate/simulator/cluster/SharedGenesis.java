@@ -60,6 +60,11 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public boolean isFutile(Transaction transaction, BlockTime now) {
+        return application.isFutile(transaction, now);
+    }
+
+    @Override
     public byte[] accusation(Evidence evidence) {
         return application.accusation(evidence);
     }

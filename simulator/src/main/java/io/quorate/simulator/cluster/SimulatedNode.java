@@ -16,6 +16,7 @@ import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.replica.ReplicaConfig;
 import io.quorate.protocol.replica.ReplicaPorts;
@@ -428,10 +429,7 @@ final class SimulatedNode {
         return store.head()
                 .filter(head -> !holdsLaterKey)
                 .map(head -> head.epoch().set())
-                .filter(set -> set.indexOf(key()).isEmpty())
-                .flatMap(set -> Stream.of(keys.first(), keys.later())
-                        .filter(one -> set.indexOf(one.publicKey()).isPresent())
-                        .findFirst());
+                .flatMap(set -> VotingKeys.of(keys.first(), keys.later()).replacementFor(key(), set));
     }
 
     /** Whether the latest set has another key of its validator than the one it signs with. */

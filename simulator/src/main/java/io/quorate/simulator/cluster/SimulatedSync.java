@@ -12,6 +12,7 @@ import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.replica.GenesisBlock;
+import io.quorate.protocol.replica.Replica;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.Retention;
 import io.quorate.protocol.sync.SnapshotPolicy;
@@ -19,6 +20,7 @@ import io.quorate.protocol.sync.SnapshotServer;
 import io.quorate.protocol.sync.SnapshotSync;
 import io.quorate.protocol.sync.SyncConfig;
 import io.quorate.protocol.sync.SyncStatus;
+import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.Height;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
@@ -38,6 +40,7 @@ final class SimulatedSync {
     private static final int PART_BYTES = 2_048;
     private static final long MIN_TICK_MICROS = 25_000;
     private static final int RETENTION_TICKS = 4;
+    private static final int LAG_TICKS = 12;
 
     private final World world;
     private final SimulatedNode node;
@@ -54,6 +57,7 @@ final class SimulatedSync {
     private boolean discardHistory;
     private boolean joins;
     private long ticks;
+    private ValidatorLag lag;
 
     /** What a process holds in memory. */
     private record Machines(SnapshotSync sync, SnapshotServer server, SnapshotPolicy policy, Retention retention) {}
@@ -69,6 +73,19 @@ final class SimulatedSync {
                 MIN_TICK_MICROS,
                 SimulatedNetwork.slowestMicros(world.scenario().conditions().delays()) / 4);
         this.faultyServer = new FaultyServer(node, connections, random, tickMicros);
+        this.lag = newLag();
+    }
+
+    private ValidatorLag newLag() {
+        return new ValidatorLag(
+                node::set,
+                Duration.ofNanos(1_000 * LAG_TICKS * tickMicros),
+                () -> 1_000 * world.queue().now());
+    }
+
+    /** Observes the replica's votes for retention. */
+    ValidatorLag lag() {
+        return lag;
     }
 
     FaultyServer server() {
@@ -164,6 +181,7 @@ final class SimulatedSync {
     }
 
     void stop() {
+        lag = newLag();
         machines = Optional.empty();
     }
 
@@ -185,8 +203,10 @@ final class SimulatedSync {
 
     private void prune(Machines running) {
         boolean lagging = settings.waitsForValidators()
-                && world.machines().stream()
-                        .anyMatch(other -> other.validator() != node.validator() && !node.isConnected(other));
+                && node.replica()
+                        .map(Replica::snapshot)
+                        .filter(replica -> lag.delaysPruning(replica.epoch().set(), replica.self()))
+                        .isPresent();
         Optional<Height> served = running.server().oldest();
         // The journal makes reported blocks durable before the store does, and a real store keeps its writes in order.
         running.retention()

@@ -168,7 +168,7 @@ public sealed interface Fault {
      * @param kept number of newest blocks that a node keeps
      * @param snapshotInterval number of heights between two snapshots
      * @param archives the nodes that keep all blocks
-     * @param waitsForValidators whether a node keeps more blocks while a validator is not connected
+     * @param waitsForValidators whether a node keeps more blocks while a validator lags
      */
     record Pruning(long atMillis, int kept, int snapshotInterval, List<Integer> archives, boolean waitsForValidators)
             implements Sudden {

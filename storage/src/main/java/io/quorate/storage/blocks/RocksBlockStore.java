@@ -29,7 +29,6 @@ import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.rocks.DatabaseDamage;
 import io.quorate.storage.rocks.RocksLimits;
-import io.quorate.storage.snapshot.StoreRestorer;
 import io.quorate.storage.state.RecentState;
 import io.quorate.storage.state.StateView;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +183,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** Like {@link #openReadOnly}; empty if the base path has no store. */
     public static Optional<RocksBlockStore> findReadOnly(
             BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
-        if (StoreRestorer.isPossible(base)) {
+        if (!base.hasDatabase()) {
             refuseRemains(base);
             return Optional.empty();
         }
@@ -204,7 +203,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public static void refuseRemains(BasePath base) {
         String[] data =
                 base.database().toFile().list((directory, name) -> name.endsWith(".sst") || name.endsWith(".log"));
-        if (StoreRestorer.isPossible(base) && data != null && data.length > 0) {
+        if (!base.hasDatabase() && data != null && data.length > 0) {
             throw new StorageException("the database " + base.database()
                     + " has data but no file CURRENT: move that directory away, and try again");
         }

@@ -109,7 +109,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     }
 
     public static boolean isIn(Path basePath) {
-        return Files.exists(basePath.resolve(JournalMarker.NAME));
+        return Files.exists(basePath.resolve(BasePath.JOURNAL_MARKER));
     }
 
     static FileSigningJournal open(

@@ -1,5 +1,6 @@
 package io.quorate.storage.journal;
 
+import io.quorate.storage.BasePath;
 import io.quorate.storage.journal.SegmentHeader.Damage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,17 +12,15 @@ import java.util.Optional;
  * a lost journal is noticed: if the marker exists without a journal, the validator may have signed votes that it no
  * longer knows.
  */
-public record JournalMarker(JournalDirectory directory) {
-    public static final String NAME = "journal.id";
-
+record JournalMarker(JournalDirectory directory) {
     static final String PREFIX = "signing journal ";
     private static final int MAX_BYTES = 128;
 
     Optional<JournalId> read() throws IOException, Damage {
-        if (!directory.exists(NAME)) {
+        if (!directory.exists(BasePath.JOURNAL_MARKER)) {
             return Optional.empty();
         }
-        JournalDirectory.Handle file = directory.open(NAME);
+        JournalDirectory.Handle file = directory.open(BasePath.JOURNAL_MARKER);
         try {
             ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
             file.read(bytes, 0);
@@ -38,7 +37,7 @@ public record JournalMarker(JournalDirectory directory) {
     }
 
     void write(JournalId journal) throws IOException {
-        String fresh = NAME + ".new";
+        String fresh = BasePath.JOURNAL_MARKER + ".new";
         JournalDirectory.Handle file = directory.create(fresh);
         try {
             file.write(ByteBuffer.wrap((PREFIX + journal + "\n").getBytes(StandardCharsets.UTF_8)), 0);
@@ -46,11 +45,11 @@ public record JournalMarker(JournalDirectory directory) {
         } finally {
             file.close();
         }
-        directory.rename(fresh, NAME);
+        directory.rename(fresh, BasePath.JOURNAL_MARKER);
         directory.sync();
     }
 
     String describe() {
-        return directory.describe(NAME);
+        return directory.describe(BasePath.JOURNAL_MARKER);
     }
 }

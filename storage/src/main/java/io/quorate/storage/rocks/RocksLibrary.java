@@ -2,7 +2,7 @@ package io.quorate.storage.rocks;
 
 import io.quorate.protocol.port.StorageException;
 import io.quorate.storage.BasePath;
-import io.quorate.storage.snapshot.Snapshots;
+import io.quorate.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class RocksLibrary {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
         } finally {
-            Snapshots.delete(directory);
+            Directories.delete(directory);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.BasePathLock;
+import io.quorate.storage.Directories;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
 import io.quorate.storage.rocks.RocksLimits;
@@ -78,7 +79,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
      */
     private Head checkpoint(Path target) throws IOException {
         for (int tries = 0; tries < TRIES; tries++) {
-            delete(target);
+            Directories.delete(target);
             store.writeState();
             store.checkpoint(target);
             try (BasePath opened = BasePath.open(target);
@@ -115,28 +116,17 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     /** Deletes a snapshot; false if it is open, as during an export. */
     private static boolean deleteUnlessOpen(Path snapshot) throws IOException {
         if (!BasePath.isIn(snapshot)) {
-            delete(snapshot); // what an interrupted deletion has left
+            Directories.delete(snapshot); // what an interrupted deletion has left
             return true;
         }
         try {
             BasePathLock lock = BasePathLock.exclusive(snapshot);
             try (lock) {
-                delete(snapshot);
+                Directories.delete(snapshot);
             }
             return true;
         } catch (StorageException e) {
             return false;
-        }
-    }
-
-    public static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> entries = Files.walk(directory)) {
-            for (Path path : entries.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
         }
     }
 }

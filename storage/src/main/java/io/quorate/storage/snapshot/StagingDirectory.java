@@ -5,6 +5,7 @@ import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
+import io.quorate.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +17,8 @@ import java.util.Optional;
  * #install} moves it to its place. A crash at any point leaves the old store or the sealed one. Not thread-safe.
  */
 public record StagingDirectory(BasePath base, ChainId chain) implements StagingStore.Area {
-    public static final String NAME = "restoring";
-
-    /** The file that holds the height of a complete store. */
-    public static final String SEAL = "sealed";
-
     static Path in(BasePath base) {
-        return base.root().resolve(NAME);
+        return base.root().resolve(BasePath.STAGING);
     }
 
     @Override
@@ -39,10 +35,10 @@ public record StagingDirectory(BasePath base, ChainId chain) implements StagingS
     public void discard() {
         try {
             // First, so that a half-deleted store is never installed.
-            if (Files.deleteIfExists(in(base).resolve(SEAL))) {
+            if (Files.deleteIfExists(in(base).resolve(BasePath.SEAL))) {
                 BasePath.syncNames(in(base));
             }
-            Snapshots.delete(in(base));
+            Directories.delete(in(base));
         } catch (IOException e) {
             throw failed(e);
         }
@@ -50,7 +46,7 @@ public record StagingDirectory(BasePath base, ChainId chain) implements StagingS
 
     /** The height of the store that waits to be installed, if there is one. */
     public Optional<Height> sealed() {
-        Path seal = in(base).resolve(SEAL);
+        Path seal = in(base).resolve(BasePath.SEAL);
         if (!Files.exists(seal)
                 || !Files.exists(in(base).resolve(BasePath.DATABASE).resolve("CURRENT"))) {
             return Optional.empty();
@@ -67,7 +63,7 @@ public record StagingDirectory(BasePath base, ChainId chain) implements StagingS
     public void install() {
         Path replaced = in(base).resolve("replaced");
         try {
-            Snapshots.delete(replaced);
+            Directories.delete(replaced);
             if (Files.exists(base.database())) {
                 Files.move(base.database(), replaced, StandardCopyOption.ATOMIC_MOVE);
             }

@@ -49,11 +49,6 @@ public final class StoreRestorer implements StagingStore {
         this.database = database;
     }
 
-    /** Whether a base path has no blocks yet, so that a store can be restored there. */
-    public static boolean isPossible(BasePath base) {
-        return !Files.exists(base.database().resolve("CURRENT"));
-    }
-
     /** The restored store takes the place of the directory. That must not cost the remains of a damaged one. */
     private static void checkReplaceable(BasePath base) {
         if (Files.isSymbolicLink(base.database())) {
@@ -70,8 +65,7 @@ public final class StoreRestorer implements StagingStore {
         base.create();
         Path directory = StagingDirectory.in(base);
         StagingDirectory staging = new StagingDirectory(base, chain);
-        if (Files.exists(directory.resolve(StagingDirectory.SEAL))
-                || (Files.exists(directory) && !BasePath.isIn(directory))) {
+        if (Files.exists(directory.resolve(BasePath.SEAL)) || (Files.exists(directory) && !BasePath.isIn(directory))) {
             staging.discard(); // installing or deleting it was interrupted
         }
         BasePath own = BasePath.open(directory);
@@ -169,7 +163,7 @@ public final class StoreRestorer implements StagingStore {
             changes.writeDurably();
         }
         close();
-        BasePath.writeDurably(base.root(), StagingDirectory.SEAL, head.height().number() + "\n");
+        BasePath.writeDurably(base.root(), BasePath.SEAL, head.height().number() + "\n");
     }
 
     private static void put(Database.Changes changes, Block block) {

@@ -2,6 +2,7 @@ package io.quorate.storage.journal;
 
 import io.quorate.protocol.port.SigningJournal.Entry;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.storage.BasePath;
 import io.quorate.storage.StoredSamples;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class CrashingJournal {
         CrashingJournal copy = new CrashingJournal();
         copy.files.replace(
                 JournalFiles.CURRENT, files.bytes(JournalFiles.CURRENT).clone());
-        copy.root.replace(JournalMarker.NAME, root.bytes(JournalMarker.NAME).clone());
+        copy.root.replace(
+                BasePath.JOURNAL_MARKER, root.bytes(BasePath.JOURNAL_MARKER).clone());
         return copy;
     }
 

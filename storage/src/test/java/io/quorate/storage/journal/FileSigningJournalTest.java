@@ -183,7 +183,7 @@ class FileSigningJournalTest {
     @Test
     void aMissingMarkerBesideAUsedJournalStopsTheNode() throws IOException {
         CrashingJournal disks = CrashingJournal.with(StoredSamples.entries(new Random(1), 1));
-        disks.root.delete(JournalMarker.NAME);
+        disks.root.delete(BasePath.JOURNAL_MARKER);
         assertThatThrownBy(disks::open)
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("/disk/journal.id")
@@ -194,7 +194,7 @@ class FileSigningJournalTest {
     void aMalformedMarkerStopsTheNode() {
         for (String text : List.of("", "signing journal", "signing journal 12", "signing journal " + "x".repeat(32))) {
             CrashingJournal disks = CrashingJournal.with(StoredSamples.entries(new Random(1), 1));
-            disks.root.replace(JournalMarker.NAME, text.getBytes(StandardCharsets.UTF_8));
+            disks.root.replace(BasePath.JOURNAL_MARKER, text.getBytes(StandardCharsets.UTF_8));
             assertThatThrownBy(disks::open)
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("/disk/journal.id does not name a journal: keep the journal");
@@ -249,7 +249,7 @@ class FileSigningJournalTest {
             golden = in == null ? "no golden file" : new String(in.readAllBytes(), StandardCharsets.US_ASCII);
         }
         assertThat(dump(disks.bytes())).isEqualTo(golden);
-        assertThat(new String(disks.root.bytes(JournalMarker.NAME), StandardCharsets.US_ASCII))
+        assertThat(new String(disks.root.bytes(BasePath.JOURNAL_MARKER), StandardCharsets.US_ASCII))
                 .isEqualTo("signing journal 0102030405060708090a0b0c0d0e0f10\n");
     }
 

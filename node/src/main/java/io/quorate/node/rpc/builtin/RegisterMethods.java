@@ -11,6 +11,7 @@ import io.quorate.ledger.quorum.QuorumFailures;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.Progress;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
@@ -60,7 +61,7 @@ final class RegisterMethods {
                     call.caller(),
                     (state, asOf) -> new Registered(true, known.publicKey(), known.height(), known.transaction()));
         }
-        if (node.signing() == NodeSigning.STOPPED) {
+        if (node.progress() == Progress.STOPPED) {
             throw RpcError.of(ErrorCode.TRANSACTION_REFUSED, "this node " + NodeSigning.STOPPED.text())
                     .with("code", NodeSigning.STOPPED.name())
                     .asException();

@@ -54,7 +54,7 @@ final class ConsensusMethods {
                 names.one(set, snapshot.leader()),
                 snapshot.self().map(self -> names.one(set, self)),
                 snapshot.phase(),
-                WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),
+                WaitingText.of(snapshot, node.health().signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.headId(),
                 snapshot.finalizedRound().epoch(),

@@ -11,24 +11,21 @@ import io.quorate.api.rpc.ConsensusAnswers.SilentValidator;
 import io.quorate.api.rpc.ConsensusAnswers.WrongClock;
 import io.quorate.api.rpc.NamedValidator;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.node.health.LeaderClocks;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
 import io.quorate.node.health.Progress;
+import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The methods {@code consensus.quorum}, a quorum calculator, and {@code consensus.health}. */
@@ -69,33 +66,36 @@ final class QuorumMethods {
     @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are"
             + " disconnected, are not voting or have clock skew.")
     Health health() {
-        ReplicaSnapshot snapshot = node.consensus();
+        NodeHealth health = node.health();
+        ReplicaSnapshot snapshot = health.replica();
         ValidatorSet set = snapshot.epoch().set();
-        List<PeerSummary> peers = node.peers();
-        Set<PublicKey> connected = peers.stream()
-                .filter(peer -> !peer.isSilent())
-                .flatMap(peer -> peer.key().stream())
-                .collect(Collectors.toUnmodifiableSet());
-        VotingPower power = VotingPower.NONE;
+        List<PeerSummary> peers = health.peers();
         List<NamedValidator> absent = new ArrayList<>();
         List<BannedValidator> banned = new ArrayList<>();
         List<SilentValidator> silent = new ArrayList<>();
-        for (ValidatorIndex index : set.indexes()) {
-            boolean self = snapshot.self().filter(index::equals).isPresent();
-            if (self || connected.contains(set.get(index).key())) {
-                power = power.plus(set.get(index).power());
-                node.silence(set.get(index).key())
-                        .ifPresent(time -> silent.add(new SilentValidator(names.one(set, index), time.toMillis())));
+        List<FloodingValidator> flooding = new ArrayList<>();
+        List<WrongClock> skewed = new ArrayList<>();
+        for (ValidatorHealth validator : health.validators()) {
+            NamedValidator member = names.one(set, validator.index());
+            PublicKey key = set.get(validator.index()).key();
+            if (validator.isConnected()) {
+                validator.silence().ifPresent(time -> silent.add(new SilentValidator(member, time.toMillis())));
             } else {
-                absent.add(names.one(set, index));
-                node.banOf(set.get(index).key())
+                absent.add(member);
+                node.banOf(key)
                         .ifPresent(ban -> banned.add(new BannedValidator(
-                                names.one(set, index), ban.peer(), ban.left().toMillis())));
+                                member, ban.peer(), ban.left().toMillis())));
             }
+            validator
+                    .floodRate()
+                    .ifPresent(rate -> flooding.add(new FloodingValidator(member, nodesOf(key, peers), rate)));
+            validator.clockSkew().ifPresent(skew -> skewed.add(new WrongClock(member, skew.toMillis())));
         }
-        LeaderClocks.Offsets clocks = node.clocks();
-        Optional<String> reason = node.healthProblem();
-        Progress progress = node.progress();
+        Stream<PublicKey> connected =
+                peers.stream().filter(peer -> !peer.isSilent()).flatMap(peer -> peer.key().stream());
+        VotingPower power = health.power(ValidatorHealth::isConnected);
+        Optional<String> reason = health.unhealthy();
+        Progress progress = health.progress();
         long views = snapshot.round().epoch().equals(snapshot.finalizedRound().epoch())
                 ? snapshot.round().view().number()
                         - snapshot.finalizedRound().view().number()
@@ -103,18 +103,18 @@ final class QuorumMethods {
         return new Health(
                 reason.isEmpty(),
                 reason,
-                node.notReady().isEmpty(),
+                health.notReady().isEmpty(),
                 progress == Progress.FINALIZING,
                 progress.name(),
-                node.signing().name(),
+                health.signing().name(),
                 snapshot.phase().name(),
-                WaitingText.of(snapshot, node.signing(), index -> names.displayName(set, index)),
+                WaitingText.of(snapshot, health.signing(), index -> names.displayName(set, index)),
                 snapshot.head().height(),
                 snapshot.head().time(),
                 Math.max(
                         0,
                         clock.millis()
-                                - clocks.own().toMillis()
+                                - health.clockOffset().toMillis()
                                 - snapshot.head().time().millis()),
                 Math.max(0, views),
                 peers.size(),
@@ -127,35 +127,21 @@ final class QuorumMethods {
                 // A node that is behind may not know the newest keys.
                 snapshot.syncTarget().isPresent()
                         ? List.of()
-                        : names.ownersOf(Stream.concat(connected.stream(), node.lackedKey().stream()), absent),
+                        : names.ownersOf(Stream.concat(connected, health.missingKey().stream()), absent),
                 silent,
-                flooding(set, peers),
-                clocks.own().toMillis(),
-                wrong(set, clocks),
-                node.disk().problems().stream()
+                flooding,
+                health.clockOffset().toMillis(),
+                skewed,
+                health.disk().problems().stream()
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
                 snapshot.syncTarget());
     }
 
-    private List<FloodingValidator> flooding(ValidatorSet set, List<PeerSummary> peers) {
-        List<FloodingValidator> flooding = new ArrayList<>();
-        new TreeMap<>(node.flooding()).forEach((key, rate) -> {
-            List<PeerId> nodes = peers.stream()
-                    .filter(peer -> peer.key().equals(Optional.of(key)))
-                    .map(PeerSummary::id)
-                    .toList();
-            set.indexOf(key)
-                    .ifPresent(index -> flooding.add(new FloodingValidator(names.one(set, index), nodes, rate)));
-        });
-        return flooding;
-    }
-
-    private List<WrongClock> wrong(ValidatorSet set, LeaderClocks.Offsets clocks) {
-        return clocks.wrong().entrySet().stream()
-                .flatMap(wrong -> set.indexOf(wrong.getKey()).stream()
-                        .map(index -> new WrongClock(
-                                names.one(set, index), wrong.getValue().toMillis())))
+    private static List<PeerId> nodesOf(PublicKey validator, List<PeerSummary> peers) {
+        return peers.stream()
+                .filter(peer -> peer.key().equals(Optional.of(validator)))
+                .map(PeerSummary::id)
                 .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.node.rpc.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.json.Json;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.metrics.SharedReading;
 import io.quorate.node.rpc.RpcJson;
@@ -11,7 +12,7 @@ import io.quorate.node.runtime.NodeService;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Serves {@code /health} or {@code /ready}. Probes are not rate-limited, so concurrent ones share one check.
@@ -23,8 +24,8 @@ final class Probe {
     private final SharedReading<Answers> check;
 
     /** @param problem why the status is 503; empty for 200 */
-    Probe(NodeService node, Workers workers, Supplier<Optional<String>> problem) {
-        this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem.get()));
+    Probe(NodeService node, Workers workers, Function<NodeHealth, Optional<String>> problem) {
+        this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem));
     }
 
     /** @param detailed false for a caller that may be a web page using DNS rebinding */
@@ -37,17 +38,18 @@ final class Probe {
         }
     }
 
-    private static Answers answers(NodeService node, Optional<String> reason) {
+    private static Answers answers(NodeService node, Function<NodeHealth, Optional<String>> problem) {
+        NodeHealth health = node.health();
+        Optional<String> reason = problem.apply(health);
         HttpResponseStatus status = reason.isEmpty() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE;
         ObjectNode report = Json.object().put("healthy", reason.isEmpty());
         HttpAnswer brief = HttpAnswer.json(status, RpcJson.write(report));
         reason.ifPresent(why -> report.put("reason", why));
         report.put("chain", node.genesis().name())
-                .put("height", node.consensus().head().height().number());
-        node.consensus().epoch().set().validators().stream()
-                .filter(validator -> node.silence(validator.key()).isPresent())
-                .forEach(
-                        silent -> report.withArray("notVoting").add(node.names().of(silent.key())));
+                .put("height", health.replica().head().height().number());
+        health.validators().stream()
+                .filter(validator -> validator.silence().isPresent())
+                .forEach(silent -> report.withArray("notVoting").add(silent.name()));
         return new Answers(brief, HttpAnswer.json(status, RpcJson.write(report)));
     }
 }

@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.dashboard.Dashboard;
+import io.quorate.node.health.NodeHealth;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.http.HttpHead;
 import io.quorate.node.http.HttpServer;
@@ -84,8 +85,11 @@ public final class RpcServer implements AutoCloseable {
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
                 config,
-                new Probe(node, workers, node::healthProblem),
-                new Probe(node, workers, () -> drain.probe() ? Optional.of("the node is stopping") : node.notReady()),
+                new Probe(node, workers, NodeHealth::unhealthy),
+                new Probe(
+                        node,
+                        workers,
+                        health -> drain.probe() ? Optional.of("the node is stopping") : health.notReady()),
                 new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding)),
                 rpc,
                 feed,

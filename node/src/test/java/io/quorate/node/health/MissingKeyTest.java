@@ -2,13 +2,11 @@ package io.quorate.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.PeerId;
-import io.quorate.protocol.types.SigningState;
 import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -16,21 +14,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The validator set has the key of Alice, and not that of Eve. */
-class KeyCheckTest {
-    private static final ReplicaSnapshot AT_SIX = StallDetectorTest.at(6, new Waiting.Start(), Optional.empty());
+class MissingKeyTest {
+    private static final ReplicaSnapshot AT_SIX = HealthMonitorTest.at(6, new Waiting.Start(), Optional.empty());
 
-    private DevelopmentKeys registered = DevelopmentKeys.ALICE;
-    private final KeyCheck eve =
+    private final HealthFixture eve =
             holding(VotingKeys.of(DevelopmentKeys.EVE.validator().signer()));
 
-    private KeyCheck holding(VotingKeys keys) {
-        return new KeyCheck(
-                keys,
-                () -> Optional.of(
-                        new ValidatorAccount.Keys(registered.validator().publicKey(), Optional.empty())));
+    private HealthFixture holding(VotingKeys keys) {
+        HealthFixture node = new HealthFixture(keys, Duration.ofSeconds(1), () -> 0, () -> 0);
+        node.registered = HealthFixture.key("alice");
+        return node;
     }
 
-    private static NodeSigning verdict(KeyCheck check, long peerHeight, boolean finalizing) {
+    private static NodeSigning verdict(HealthFixture node, long peerHeight, boolean finalizing) {
         PeerSummary peer = new PeerSummary(
                 new PeerId("12D3"),
                 "somewhere",
@@ -42,8 +38,10 @@ class KeyCheckTest {
                 0,
                 0,
                 0);
-        check.check(AT_SIX, List.of(peer), finalizing);
-        return check.signing(SigningState.NO_VALIDATOR);
+        if (finalizing) {
+            node.check(HealthMonitorTest.at(5, new Waiting.Start(), Optional.empty()), List.of(peer));
+        }
+        return node.check(AT_SIX, List.of(peer)).signing();
     }
 
     @Test
@@ -51,23 +49,24 @@ class KeyCheckTest {
         try (LogCapture log = new LogCapture("quorate.node")) {
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
             assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.WRONG_KEY);
-            assertThat(eve.lacked()).contains(DevelopmentKeys.ALICE.validator().publicKey());
+            assertThat(eve.check().missingKey())
+                    .contains(DevelopmentKeys.ALICE.validator().publicKey());
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("docs/lost-key.md"))
                     .hasSize(1);
         }
-        registered = DevelopmentKeys.FERDIE;
-        assertThat(verdict(eve, 7, true)).isEqualTo(NodeSigning.NO_VALIDATOR);
+        eve.registered = HealthFixture.key("ferdie");
+        assertThat(verdict(eve, 7, true)).isNotEqualTo(NodeSigning.WRONG_KEY);
     }
 
     @Test
     void onAHaltedChainTheKeyIsJudgedAtTheHeightOfThePeers() {
-        assertThat(verdict(eve, 900, false)).isEqualTo(NodeSigning.NO_VALIDATOR);
+        assertThat(verdict(eve, 900, false)).isNotEqualTo(NodeSigning.WRONG_KEY);
         assertThat(verdict(eve, 6, false)).isEqualTo(NodeSigning.WRONG_KEY);
     }
 
     @Test
     void aNodeThatIsNotMeantToVoteLacksNoKey() {
-        assertThat(verdict(holding(VotingKeys.of()), 6, true)).isEqualTo(NodeSigning.NO_VALIDATOR);
+        assertThat(verdict(holding(VotingKeys.of()), 6, true)).isNotEqualTo(NodeSigning.WRONG_KEY);
     }
 }

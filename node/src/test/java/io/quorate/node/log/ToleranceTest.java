@@ -1,9 +1,10 @@
-package io.quorate.node.health;
+package io.quorate.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.node.config.Chains;
+import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Validator;

@@ -1,4 +1,4 @@
-package io.quorate.node.health;
+package io.quorate.node.limits;
 
 import java.nio.file.Path;
 import java.util.function.LongSupplier;

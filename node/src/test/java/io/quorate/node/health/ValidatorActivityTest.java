@@ -7,6 +7,7 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.node.config.Chains;
 import io.quorate.node.metrics.Instrumentation;
 import io.quorate.node.metrics.InstrumentationTest;
+import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -15,6 +16,7 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.Waiting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,14 +24,25 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A validator that is connected and does not vote must not pass for healthy. */
-class VotingActivityTest {
+class ValidatorActivityTest {
     private static final Signature SIGNATURE = Signature.of(new byte[64]);
 
     private final ValidatorSet set = Chains.load("local4").validators();
     private Round entered = Round.GENESIS;
     private long nanos = Long.MAX_VALUE - 1_000;
-    private final VotingActivity activity =
-            new VotingActivity(epoch -> Optional.of(set), Duration.ofSeconds(1), () -> nanos);
+    private final ValidatorActivity activity =
+            new HealthFixture(VotingKeys.of(), Duration.ofSeconds(1), () -> nanos, () -> 0).activity;
+    private List<PeerSummary> peers = List.of(peer(1, 0));
+    private Progress progress = Progress.FINALIZING;
+
+    private void connected(List<PeerSummary> connected, Progress seen) {
+        peers = connected;
+        progress = seen;
+    }
+
+    private List<ValidatorHealth> assess(ValidatorSet current) {
+        return activity.assess(current, Optional.of(new ValidatorIndex(0)), peers, progress);
+    }
 
     private void pass(Duration time) {
         nanos += time.toNanos();
@@ -46,7 +59,7 @@ class VotingActivityTest {
     }
 
     private Optional<Duration> silence(int validator) {
-        return activity.silence(set.get(new ValidatorIndex(validator)).key());
+        return assess(set).get(validator).silence();
     }
 
     @Test
@@ -142,7 +155,17 @@ class VotingActivityTest {
 
     private String scrape(ValidatorSet current) {
         try (Instrumentation instruments = InstrumentationTest.instruments()) {
-            instruments.report(current, activity);
+            instruments.report(new NodeHealth(
+                    HealthMonitorTest.at(6, new Waiting.Start(), Optional.empty()),
+                    peers,
+                    progress,
+                    Optional.empty(),
+                    false,
+                    NodeSigning.SIGNING,
+                    Optional.empty(),
+                    Duration.ZERO,
+                    assess(current),
+                    DiskHealth.GOOD));
             return instruments.metrics().scrape();
         }
     }
@@ -153,7 +176,7 @@ class VotingActivityTest {
         assertThat(scrape(set)).contains("consensus_active_participants 4.0");
 
         pass(Duration.ofSeconds(11));
-        activity.connected(List.of(peer(1, 0), peer(2, 11)), key(0), Progress.STALLED);
+        connected(List.of(peer(1, 0), peer(2, 11)), Progress.STALLED);
 
         assertThat(scrape(set))
                 .contains(
@@ -174,10 +197,10 @@ class VotingActivityTest {
         vote(Round.of(1, 2), 0);
         pass(Duration.ofSeconds(38));
 
-        activity.connected(List.of(peer(1, 38)), key(0), Progress.STALLED);
+        connected(List.of(peer(1, 38)), Progress.STALLED);
         assertThat(silence(1)).isEmpty();
 
-        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
+        connected(List.of(peer(1, 0)), Progress.STALLED);
         assertThat(silence(1)).isPresent();
         assertThat(scrape(set)).contains("consensus_active_participants 1.0");
     }
@@ -191,10 +214,10 @@ class VotingActivityTest {
         activity.certified(
                 new Certificate(Subject.nullify(Round.of(1, 1)), signers, Collections.nCopies(3, SIGNATURE)));
 
-        activity.connected(List.of(peer(1, 0)), key(0), Progress.STALLED);
+        connected(List.of(peer(1, 0)), Progress.STALLED);
         assertThat(scrape(set)).contains("consensus_active_participants 2.0");
 
-        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
+        connected(List.of(peer(1, 0)), Progress.FINALIZING);
         assertThat(scrape(set)).contains("consensus_active_participants 3.0");
     }
 
@@ -204,7 +227,7 @@ class VotingActivityTest {
         activity.certified(new Certificate(Subject.nullify(Round.of(1, 1)), signers, List.of(SIGNATURE)));
         vote(Round.of(1, 900), 0, 1, 2);
 
-        activity.connected(List.of(peer(1, 0)), key(0), Progress.FINALIZING);
+        connected(List.of(peer(1, 0)), Progress.FINALIZING);
 
         assertThat(scrape(set)).contains("consensus_active_participants 3.0");
     }
@@ -223,7 +246,7 @@ class VotingActivityTest {
         vote(Round.of(1, 1), 0, 1, 2);
         pass(Duration.ofSeconds(25));
 
-        activity.connected(List.of(peer(1, 0), peer(3, 0)), key(0), Progress.LEFT_BEHIND);
+        connected(List.of(peer(1, 0), peer(3, 0)), Progress.LEFT_BEHIND);
 
         assertThat(silence(3)).isEmpty();
         assertThat(scrape(set)).contains("consensus_active_participants 0.0");

@@ -1,5 +1,6 @@
-package io.quorate.node.health;
+package io.quorate.node.log;
 
+import io.quorate.node.health.ValidatorNames;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;
-import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.BlockHeader;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** operations.md, HTTP and Logs: 503 with the reason if the node does not follow the chain, and a warning that says why. */
-class StallDetectorTest {
+class HealthMonitorTest {
     private static final long BLOCK_MILLIS = 500;
     private static final Genesis GENESIS = Chains.load("local4");
     private static final Waiting VOTES = new Waiting.Votes(
@@ -44,17 +44,12 @@ class StallDetectorTest {
             new VotingPower(2),
             new VotingPower(3));
 
-    private final EpochSets sets = EpochSets.of(new Epoch(1), GENESIS.validators());
     private final LogCapture log = new LogCapture("quorate.consensus");
     private long nanos = Long.MAX_VALUE - 1_000;
     private long ageMillis;
-    private DiskHealth disk = DiskHealth.GOOD;
-    private final StallDetector detector = new StallDetector(
-            new ValidatorNames(GENESIS, sets::get, () -> key -> Optional.empty()),
-            GENESIS.blockInterval(),
-            () -> nanos,
-            () -> BLOCK_MILLIS + ageMillis,
-            () -> disk);
+    private final HealthFixture node =
+            new HealthFixture(VotingKeys.of(), GENESIS.blockInterval(), () -> nanos, () -> BLOCK_MILLIS + ageMillis);
+    private NodeHealth health;
 
     @AfterEach
     void close() {
@@ -113,7 +108,7 @@ class StallDetectorTest {
                 "somewhere",
                 true,
                 Optional.of(name),
-                Optional.empty(),
+                HealthFixture.key(name),
                 Duration.ZERO,
                 0,
                 0,
@@ -126,7 +121,7 @@ class StallDetectorTest {
     }
 
     private void check(long height, Waiting waiting, Optional<Long> syncTarget) {
-        detector.check(at(height, waiting, syncTarget), List.of(peer("bob"), peer("charlie")));
+        health = node.check(at(height, waiting, syncTarget), List.of(peer("bob"), peer("charlie")));
     }
 
     private void advance(long seconds) {
@@ -135,14 +130,14 @@ class StallDetectorTest {
 
     @Test
     void aNodeIsHealthyOnceItsChainMakesProgress() {
-        assertThat(detector.reason()).contains("it has just started");
+        assertThat(node.monitor.progress()).isEqualTo(Progress.STARTING);
         check(5);
-        assertThat(detector.reason()).contains("it has just started");
+        assertThat(health.reason()).contains("it has just started");
         check(6);
-        assertThat(detector.reason()).isEmpty();
+        assertThat(health.reason()).isEmpty();
         advance(9);
         check(6);
-        assertThat(detector.reason()).isEmpty();
+        assertThat(health.reason()).isEmpty();
         assertThat(log.lines()).isEmpty();
     }
 
@@ -155,24 +150,33 @@ class StallDetectorTest {
 
         String expected = "no block became final for 11 s at height 6: view 1/9 waits for notarize votes of charlie,"
                 + " dave (2 of 3 power); not connected: dave";
-        assertThat(detector.reason())
+        assertThat(health.reason())
                 .contains(expected.replace("1/9", Round.of(1, 9).toString()));
-        assertThat(log.lines()).containsExactly(detector.reason().orElseThrow());
+        assertThat(log.lines()).containsExactly(health.reason().orElseThrow());
 
         check(7);
-        assertThat(detector.reason()).as("the chain makes progress again").isEmpty();
+        assertThat(health.reason()).as("the chain makes progress again").isEmpty();
     }
 
     private static PeerSummary peerAt(long height, Optional<String> validator) {
         return new PeerSummary(
-                new PeerId("12D3"), "somewhere", true, validator, Optional.empty(), Duration.ZERO, height, 0, 0, 0);
+                new PeerId("12D3"),
+                "somewhere",
+                true,
+                validator,
+                validator.flatMap(HealthFixture::key),
+                Duration.ZERO,
+                height,
+                0,
+                0,
+                0);
     }
 
     private String reasonAmong(long height, PeerSummary... peers) {
-        detector.check(at(height, VOTES, Optional.empty()), List.of(peers));
+        health = node.check(at(height, VOTES, Optional.empty()), List.of(peers));
         advance(11);
-        detector.check(at(height, VOTES, Optional.empty()), List.of(peers));
-        return detector.reason().orElseThrow();
+        health = node.check(at(height, VOTES, Optional.empty()), List.of(peers));
+        return health.reason().orElseThrow();
     }
 
     /** A new node knows only the keys of genesis, so it may take all validators for strangers. */
@@ -181,30 +185,30 @@ class StallDetectorTest {
         String reason = reasonAmong(0, peerAt(900, Optional.empty()));
 
         assertThat(reason).contains("height 900", "block 1 has not arrived").doesNotContain("pruned", "to do");
-        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
+        assertThat(health.progress()).isEqualTo(Progress.BEHIND);
         assertThat(log.lines()).containsExactly(reason);
     }
 
     @Test
     void snapshotSyncSaysThatANodeIsLeftBehindAndWhatToDo() {
-        detector.onSyncStatus(
+        node.monitor.onSyncStatus(
                 new SyncStatus.Blocked(SyncStatus.Obstacle.TRUST_EXPIRED, new Height(900), new Height(850)));
 
         assertThat(reasonAmong(7)).contains("left behind at height 7", "evidence window", "850", "--trusted");
-        assertThat(detector.progress()).isEqualTo(Progress.LEFT_BEHIND);
+        assertThat(health.progress()).isEqualTo(Progress.LEFT_BEHIND);
     }
 
     @Test
     void aStalledDiskIsNotBlamedOnThePeers() {
         PeerSummary ahead = peerAt(900, Optional.of("bob"));
-        disk = new DiskHealth(
+        node.disk = new DiskHealth(
                 Optional.of(new DiskHealth.Stall("the database", Duration.ofSeconds(30), Optional.empty())), List.of());
         assertThat(reasonAmong(7, ahead)).startsWith("the disk is stalled");
-        assertThat(detector.progress()).isEqualTo(Progress.DISK_STALLED);
+        assertThat(health.progress()).isEqualTo(Progress.DISK_STALLED);
 
-        disk = DiskHealth.GOOD;
-        detector.check(at(7, VOTES, Optional.empty()), List.of(ahead));
-        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
+        node.disk = DiskHealth.GOOD;
+        health = node.check(at(7, VOTES, Optional.empty()), List.of(ahead));
+        assertThat(health.progress()).isEqualTo(Progress.BEHIND);
         assertThat(log.lines()).isEmpty();
     }
 
@@ -212,9 +216,9 @@ class StallDetectorTest {
     void peersThatHaveJustConnectedGetTimeToSendBlocks() {
         assertThat(reasonAmong(7)).startsWith("no block became final");
 
-        detector.check(at(7, VOTES, Optional.empty()), List.of(peerAt(900, Optional.of("bob"))));
-        assertThat(detector.reason()).contains("this node is behind its peers, which say that they are at height 900");
-        assertThat(detector.progress()).isEqualTo(Progress.BEHIND);
+        health = node.check(at(7, VOTES, Optional.empty()), List.of(peerAt(900, Optional.of("bob"))));
+        assertThat(health.reason()).contains("this node is behind its peers, which say that they are at height 900");
+        assertThat(health.progress()).isEqualTo(Progress.BEHIND);
     }
 
     @Test
@@ -237,7 +241,7 @@ class StallDetectorTest {
                 "somewhere",
                 true,
                 Optional.of("charlie"),
-                Optional.empty(),
+                HealthFixture.key("charlie"),
                 Duration.ofSeconds(11),
                 0,
                 0,
@@ -245,9 +249,9 @@ class StallDetectorTest {
                 0);
         check(6);
         advance(11);
-        detector.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));
+        health = node.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));
 
-        assertThat(detector.reason().orElseThrow()).endsWith("connected, but silent: charlie; not connected: dave");
+        assertThat(health.reason().orElseThrow()).endsWith("connected, but silent: charlie; not connected: dave");
     }
 
     @Test
@@ -262,9 +266,9 @@ class StallDetectorTest {
                 List.of(new ViewHoldings(round.view(), false, false, false, true, List.of(skip))));
         check(6);
         advance(11);
-        detector.check(snapshot, List.of());
+        health = node.check(snapshot, List.of());
 
-        assertThat(detector.reason().orElseThrow()).contains("or for its timeout: charlie voted to skip it");
+        assertThat(health.reason().orElseThrow()).contains("or for its timeout: charlie voted to skip it");
         assertThat(WaitingText.of(snapshot, NodeSigning.LISTENING, String::valueOf))
                 .contains("this validator listens");
         assertThat(WaitingText.of(snapshot, NodeSigning.STOPPED, String::valueOf))
@@ -277,7 +281,7 @@ class StallDetectorTest {
         advance(11);
         check(6, new Waiting.Leader(new ValidatorIndex(1)), Optional.empty());
 
-        assertThat(detector.reason().orElseThrow()).contains(" waits for a proposal of bob; ");
+        assertThat(health.reason().orElseThrow()).contains(" waits for a proposal of bob; ");
     }
 
     @Test
@@ -296,7 +300,7 @@ class StallDetectorTest {
             check(height, VOTES, Optional.of(100_000L));
             advance(5);
         }
-        assertThat(detector.reason()).isEmpty();
+        assertThat(health.reason()).isEmpty();
         assertThat(log.lines()).isEmpty();
     }
 
@@ -307,7 +311,7 @@ class StallDetectorTest {
         advance(11);
         check(6, VOTES, Optional.of(100_000L));
 
-        assertThat(detector.reason().orElseThrow()).contains("peers say that they are at height 100000");
+        assertThat(health.reason().orElseThrow()).contains("peers say that they are at height 100000");
     }
 
     /** A node that has just caught up with a halted chain has seen its height change a moment ago. */
@@ -316,35 +320,31 @@ class StallDetectorTest {
         ageMillis = 100_000;
         check(0, VOTES, Optional.of(500L));
         check(400, VOTES, Optional.of(500L));
-        assertThat(detector.reason()).as("while it catches up").isEmpty();
-        assertThat(detector.isFinalizing()).isFalse();
+        assertThat(health.reason()).as("while it catches up").isEmpty();
+        assertThat(health.progress()).isNotEqualTo(Progress.FINALIZING);
         check(500);
 
-        assertThat(detector.isFinalizing()).isFalse();
-        assertThat(detector.reason().orElseThrow()).startsWith("no block became final for 100 s at height 500");
+        assertThat(health.progress()).isNotEqualTo(Progress.FINALIZING);
+        assertThat(health.reason().orElseThrow()).startsWith("no block became final for 100 s at height 500");
 
         ageMillis = 40;
         check(501);
-        assertThat(detector.isFinalizing()).isTrue();
-        assertThat(detector.reason()).isEmpty();
+        assertThat(health.progress()).isEqualTo(Progress.FINALIZING);
+        assertThat(health.reason()).isEmpty();
     }
 
     @Test
     void anIdleChainMayWaitThreeIntervalsForABlock() {
-        StallDetector slow = new StallDetector(
-                new ValidatorNames(GENESIS, sets::get, () -> key -> Optional.empty()),
-                Duration.ofMinutes(1),
-                () -> nanos,
-                () -> BLOCK_MILLIS,
-                () -> disk);
+        HealthMonitor slow =
+                new HealthFixture(VotingKeys.of(), Duration.ofMinutes(1), () -> nanos, () -> BLOCK_MILLIS).monitor;
         slow.check(at(5, VOTES, Optional.empty()), List.of());
         slow.check(at(6, VOTES, Optional.empty()), List.of());
         advance(179);
         slow.check(at(6, VOTES, Optional.empty()), List.of());
-        assertThat(slow.isFinalizing()).isTrue();
+        assertThat(slow.progress()).isEqualTo(Progress.FINALIZING);
         advance(2);
         slow.check(at(6, VOTES, Optional.empty()), List.of());
-        assertThat(slow.isFinalizing()).isFalse();
+        assertThat(slow.progress()).isNotEqualTo(Progress.FINALIZING);
     }
 
     @Test
@@ -359,19 +359,19 @@ class StallDetectorTest {
     void aHaltIsOverAsSoonAsSomebodyAsksAfterANewBlock() {
         assertThat(reasonAmong(7)).startsWith("no block became final");
 
-        detector.check(at(7, VOTES, Optional.empty()), List.of());
-        assertThat(detector.reason()).isPresent();
-        detector.check(at(8, VOTES, Optional.empty()), List.of());
-        assertThat(detector.reason()).isEmpty();
+        health = node.check(at(7, VOTES, Optional.empty()), List.of());
+        assertThat(health.reason()).isPresent();
+        health = node.check(at(8, VOTES, Optional.empty()), List.of());
+        assertThat(health.reason()).isEmpty();
     }
 
     @Test
     void aValidatorIsNoLongerCalledAbsentAsSoonAsSomebodyAsksAfterItsReturn() {
         assertThat(reasonAmong(7)).endsWith("not connected: bob, charlie, dave");
 
-        detector.check(at(7, VOTES, Optional.empty()), List.of(peerAt(7, Optional.of("bob"))));
+        health = node.check(at(7, VOTES, Optional.empty()), List.of(peerAt(7, Optional.of("bob"))));
 
-        assertThat(detector.reason().orElseThrow()).endsWith("not connected: charlie, dave");
+        assertThat(health.reason().orElseThrow()).endsWith("not connected: charlie, dave");
     }
 
     @Test
@@ -384,15 +384,16 @@ class StallDetectorTest {
     @Test
     void aBlockIsOutdatedByItsAgeOrByStayingTheNewest() {
         ReplicaSnapshot snapshot = at(5, VOTES, Optional.empty());
-        detector.check(snapshot, List.of());
+        health = node.check(snapshot, List.of());
         ageMillis = 10_000;
-        assertThat(detector.isOutdated(snapshot.head())).isFalse();
+        assertThat(node.monitor.isOutdated(snapshot.head())).isFalse();
         ageMillis++;
-        assertThat(detector.isOutdated(snapshot.head())).isTrue();
+        assertThat(node.monitor.isOutdated(snapshot.head())).isTrue();
 
         ageMillis = -3_600_000;
         nanos += TimeUnit.SECONDS.toNanos(11);
-        assertThat(detector.isOutdated(snapshot.head())).isTrue();
-        assertThat(detector.isOutdated(at(6, VOTES, Optional.empty()).head())).isFalse();
+        assertThat(node.monitor.isOutdated(snapshot.head())).isTrue();
+        assertThat(node.monitor.isOutdated(at(6, VOTES, Optional.empty()).head()))
+                .isFalse();
     }
 }

@@ -1,0 +1,100 @@
+package io.quorate.node.health;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.replica.ReplicaSnapshot;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.VotingPower;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The health of a node at one moment. RPC, the HTTP probes, the log and the metrics all present this record.
+ *
+ * @param replica the state of consensus that was assessed
+ * @param reason why the node does not follow the chain; empty if it finalizes blocks or is catching up
+ * @param overdue whether that reason deserves a warning, unlike the short wait after a start or a reconnection
+ * @param missingKey the key that the validator set names for this node's account, if the node lacks it
+ * @param clockOffset how far this machine's clock is ahead of the majority of validators
+ * @param validators the current set, in order
+ */
+public record NodeHealth(
+        ReplicaSnapshot replica,
+        List<PeerSummary> peers,
+        Progress progress,
+        Optional<String> reason,
+        boolean overdue,
+        NodeSigning signing,
+        Optional<PublicKey> missingKey,
+        Duration clockOffset,
+        List<ValidatorHealth> validators,
+        DiskHealth disk) {
+    /** Separates a problem from its remedy in one line. */
+    public static final String ADVICE = "; to do: ";
+
+    public NodeHealth {
+        peers = List.copyOf(peers);
+        validators = List.copyOf(validators);
+    }
+
+    /** The health of a node that is not running, and so has no measurements. */
+    public static NodeHealth stopped(ReplicaSnapshot replica, ValidatorNames names, DiskHealth disk, String reason) {
+        ValidatorSet set = replica.epoch().set();
+        List<ValidatorHealth> validators = set.indexes().stream()
+                .map(index -> new ValidatorHealth(
+                        index,
+                        names.of(set.get(index).key()),
+                        set.get(index).power(),
+                        ValidatorHealth.Connection.DISCONNECTED,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
+                .toList();
+        return new NodeHealth(
+                replica,
+                List.of(),
+                Progress.STOPPED,
+                Optional.of(reason),
+                false,
+                NodeSigning.STOPPED,
+                Optional.empty(),
+                Duration.ZERO,
+                validators,
+                disk);
+    }
+
+    /** Why {@code /health} fails: the node cannot sign, does not follow the chain, or has a damaged database. */
+    public Optional<String> unhealthy() {
+        return consensusProblem().or(() -> disk.damageProblem().map(DiskHealth.Problem::text));
+    }
+
+    /** Why {@code /ready} fails: the node should get no traffic, and a rolling restart should wait for it. */
+    public Optional<String> notReady() {
+        return consensusProblem()
+                .or(() -> replica.syncTarget().map(target -> "catching up to height " + target))
+                .or(() -> signingIf(signing.isStarting()));
+    }
+
+    /** This machine's clock offset, if that needs correcting. */
+    public Optional<Duration> clockSkew() {
+        return Optional.of(clockOffset).filter(ClockSamples::isSkewed);
+    }
+
+    /** The voting power of the validators that meet a condition. */
+    public VotingPower power(Predicate<ValidatorHealth> condition) {
+        return validators.stream()
+                .filter(condition)
+                .map(ValidatorHealth::power)
+                .reduce(VotingPower.NONE, VotingPower::plus);
+    }
+
+    private Optional<String> consensusProblem() {
+        return signingIf(signing.isFault()).or(() -> reason);
+    }
+
+    private Optional<String> signingIf(boolean condition) {
+        return condition ? Optional.of("this validator " + signing.text()) : Optional.empty();
+    }
+}

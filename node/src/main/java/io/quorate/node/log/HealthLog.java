@@ -1,0 +1,81 @@
+package io.quorate.node.log;
+
+import io.quorate.node.health.NodeHealth;
+import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.ValidatorHealth;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the changes in a node's health, and repeats the warnings about lasting problems. Not thread-safe. */
+public final class HealthLog {
+    private static final Logger CONSENSUS = LoggerFactory.getLogger("quorate.consensus");
+    private static final Logger NODE = LoggerFactory.getLogger("quorate.node");
+    private static final long STALL_REPEAT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long SKEW_REPEAT_NANOS = Duration.ofHours(1).toNanos();
+
+    private final LongSupplier nanos;
+    private final Map<String, Long> skewLoggedNanos = new TreeMap<>();
+    private long stallLoggedNanos;
+    private NodeSigning signing = NodeSigning.NO_VALIDATOR;
+    private Set<String> flooding = Set.of();
+
+    /** Paces repeated warnings by a monotonic clock. */
+    public HealthLog(LongSupplier nanos) {
+        this.nanos = nanos;
+        this.stallLoggedNanos = nanos.getAsLong();
+    }
+
+    /** Logs what is new since the last call, or due again. The disk is left to {@link DiskLog}. */
+    public void report(NodeHealth health) {
+        long now = nanos.getAsLong();
+        if (health.overdue() && now - stallLoggedNanos > STALL_REPEAT_NANOS) {
+            stallLoggedNanos = now;
+            CONSENSUS.warn("{}", health.reason().orElseThrow());
+        }
+        if (health.signing() != signing) {
+            signingChanged(health.signing());
+        }
+        skewLoggedNanos.values().removeIf(at -> now - at >= SKEW_REPEAT_NANOS);
+        health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew, now));
+        Set<String> before = flooding;
+        flooding = new TreeSet<>();
+        for (ValidatorHealth validator : health.validators()) {
+            validator.clockSkew().ifPresent(skew -> logSkew("the clock of " + validator.name(), skew, now));
+            validator.floodRate().ifPresent(rate -> {
+                flooding.add(validator.name());
+                if (!before.contains(validator.name())) {
+                    NODE.warn(
+                            "validator {} floods this node with {} signatures a second: see quorate diagnose",
+                            validator.name(),
+                            rate);
+                }
+            });
+        }
+    }
+
+    private void signingChanged(NodeSigning next) {
+        if (next == NodeSigning.WRONG_KEY) {
+            NODE.warn("this validator {}; {}", next.text(), NodeSigning.WRONG_KEY_ADVICE);
+        } else if (next.isStarting() || (signing.isStarting() && next == NodeSigning.SIGNING)) {
+            NODE.info("this validator {}", next.text());
+        }
+        signing = next;
+    }
+
+    private void logSkew(String clock, Duration ahead, long now) {
+        if (skewLoggedNanos.putIfAbsent(clock, now) == null) {
+            CONSENSUS.warn(
+                    "{} is {} s {} that of most validators: synchronise it",
+                    clock,
+                    String.format(Locale.ROOT, "%.1f", Math.abs(ahead.toMillis()) / 1e3),
+                    ahead.isNegative() ? "behind" : "ahead of");
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.node.runtime;
+
+import io.quorate.crypto.keystore.KeystoreException;
+import io.quorate.node.config.ValidatorKeyring;
+import io.quorate.node.metrics.Instrumentation;
+import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.node.runtime.core.Published;
+import io.quorate.node.runtime.core.VerifierPool;
+import io.quorate.protocol.ingress.EpochSets;
+import io.quorate.protocol.types.ValidatorSet;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes each new validator set to the parts of the node.
+ *
+ * @param background runs a key rotation, which renames files, off the replica's thread
+ */
+record EpochEvents(
+        Published published,
+        PeerNetwork network,
+        VerifierPool verifierPool,
+        Instrumentation instruments,
+        ValidatorKeyring keyring,
+        Executor background) {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    /** Call once, before the network starts. */
+    void onStart() {
+        publishSet();
+        var unused = switchKey();
+    }
+
+    void onNextEpoch() {
+        publishSet();
+        background.execute(() -> {
+            if (switchKey()) {
+                LOG.info(
+                        "votes with the new validator key {} from this epoch on",
+                        keyring.shown().orElseThrow().publicKey());
+                network.reintroduce();
+            }
+        });
+    }
+
+    private void publishSet() {
+        new ValidatorSlots(published::sets, network::validators).onEpoch();
+        instruments.validatorsChanged(currentSet());
+        verifierPool.onEpoch(); // last, as it depends on who is trusted
+    }
+
+    /** Returns whether the active key has changed. */
+    private boolean switchKey() {
+        try {
+            return keyring.begin(currentSet());
+        } catch (KeystoreException e) {
+            LOG.warn("the new validator key is active, but its file could not be renamed: {}", e.getMessage());
+            return true;
+        }
+    }
+
+    private ValidatorSet currentSet() {
+        EpochSets sets = published.sets();
+        return sets.get(sets.latest()).orElseThrow();
+    }
+}

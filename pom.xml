@@ -13,6 +13,7 @@
     <module>api</module>
     <module>client</module>
     <module>simulator</module>
+    <module>testkit</module>
     <module>storage</module>
     <module>node</module>
     <module>cli</module>
@@ -26,6 +27,7 @@
     <!-- The default tier of tests. The profiles full and exhaustive are the others: develop.md, Tests. -->
     <excludedGroups>full,exhaustive</excludedGroups>
     <e2e.tests>FirstStepsTest</e2e.tests>
+    <examples.skip>true</examples.skip>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>
@@ -134,6 +136,11 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -406,6 +413,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-invoker-plugin</artifactId>
+          <version>3.10.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
@@ -552,6 +564,7 @@
       <properties>
         <excludedGroups>exhaustive</excludedGroups>
         <e2e.tests>*Test</e2e.tests>
+        <examples.skip>false</examples.skip>
       </properties>
     </profile>
     <profile>
@@ -560,6 +573,7 @@
       <properties>
         <excludedGroups/>
         <e2e.tests>*Test</e2e.tests>
+        <examples.skip>false</examples.skip>
       </properties>
       <build>
         <pluginManagement>

@@ -225,9 +225,14 @@ public final class Chain implements Application {
     /** It has expired, expires too late, or has an operation that fails its check. */
     @Override
     public boolean isFutile(Transaction transaction, BlockTime now) {
-        return now.isAfter(transaction.expiry().plus(CLOCK_MARGIN))
-                || transaction.expiry().isAfter(now.plus(TransactionWindow.MAX_AHEAD.plus(CLOCK_MARGIN)))
-                || check(transaction, operation -> {}).isPresent();
+        try {
+            return now.isAfter(transaction.expiry().plus(CLOCK_MARGIN))
+                    || transaction.expiry().isAfter(now.plus(TransactionWindow.MAX_AHEAD.plus(CLOCK_MARGIN)))
+                    || check(transaction, operation -> {}).isPresent();
+        } catch (Error e) {
+            // An error in the check of a module must not end the thread of the caller.
+            return true;
+        }
     }
 
     /** Checks the operations without state, and passes on those that are valid. */

@@ -4,6 +4,7 @@ import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.snapshot.DerivedEntries;
 import io.quorate.chain.staking.Production;
 import io.quorate.chain.state.Overlay;
 import io.quorate.chain.state.StateTree;
@@ -113,7 +114,7 @@ class AtMostOnceTest {
         PutValue put = new PutValue("k", Bytes.ofText("v"), Optional.empty());
         chain.succeed(ANNA, put);
         expireAll();
-        int atRest = chain.size();
+        int atRest = withoutPages();
 
         int most = 0;
         int known = 0;
@@ -123,15 +124,15 @@ class AtMostOnceTest {
                 transactions.add(chain.transaction(ANNA, chain.time().plus(MINUTE), put));
             }
             chain.block(chain.time().plus(MINUTE), transactions);
-            most = Math.max(most, chain.size());
+            most = Math.max(most, withoutPages());
             known = Math.max(known, chain.known());
         }
         assertThat(known).isLessThanOrEqualTo(2 * 5);
         int leaves = 70 + 2;
-        assertThat(most).as("one leaf per block, and pages of the tree").isLessThan(atRest + leaves + known + 40);
+        assertThat(most).as("one leaf per block").isLessThan(atRest + leaves + known + 1);
 
         expireAll();
-        assertThat(chain.size()).isEqualTo(atRest);
+        assertThat(withoutPages()).isEqualTo(atRest);
     }
 
     /** Lets more time pass than any entry of the window is kept. */
@@ -204,5 +205,9 @@ class AtMostOnceTest {
     private String invalid(BlockTime time, List<Transaction> transactions) {
         Outcome outcome = chain.tryBlock(time, transactions);
         return outcome instanceof Outcome.Invalid invalid ? invalid.refusal().code() : "valid";
+    }
+
+    private int withoutPages() {
+        return chain.entries().tailMap(DerivedEntries.FIRST).size();
     }
 }

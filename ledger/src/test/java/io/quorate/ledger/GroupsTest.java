@@ -119,7 +119,7 @@ class GroupsTest {
     }
 
     @Test
-    void groupsHaveOneEncoding() {
+    void theOrderOfGroupsDoesNotMatter() {
         byte[] sorted = new OpenDecision("t", rules(1, 1, "a", "b")).encode();
         assertThat(new OpenDecision("t", rules(1, 1, "b", "a")).encode()).isEqualTo(sorted);
         byte[] swapped = sorted.clone();
@@ -128,8 +128,6 @@ class GroupsTest {
         swapped[first] = 'b';
         swapped[second] = 'a';
 
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> Ledger.operation(swapped))
-                .withMessageContaining("order");
+        assertThat(Ledger.operation(swapped).encode()).isEqualTo(sorted);
     }
 }

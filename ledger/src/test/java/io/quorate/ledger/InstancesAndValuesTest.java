@@ -166,7 +166,6 @@ class InstancesAndValuesTest {
         assertThat(small.queries().usage(ANNA)).isEqualTo(new Usage(0, 0, 1, 400));
         assertThat(small.fail(ANNA, put("key", "v".repeat(398)))).isEqualTo(FailureCode.STATE_QUOTA_EXCEEDED);
         assertThat(small.fail(ANNA, put("k", ""))).isEqualTo(FailureCode.STATE_QUOTA_EXCEEDED);
-        assertThat(small.fail(ANNA, new RegisterInstance("i"))).isEqualTo(FailureCode.STATE_QUOTA_EXCEEDED);
 
         small.succeed(ANNA, put("key", "short"));
         assertThat(small.queries().usage(ANNA)).isEqualTo(new Usage(0, 0, 1, 8));

@@ -66,14 +66,13 @@ final class LedgerModel {
         return copy;
     }
 
-    /** Starts a block: closes overdue decisions and drops the votes of pruned ones. */
+    /** Starts a block: closes overdue decisions. */
     void block(BlockTime time) {
         now = time;
         List<String> names = new ArrayList<>(topics.keySet());
         names.sort(Comparator.comparing(name ->
                 topic(name).rules().ballot().end().map(BlockTime::millis).orElse(0L)));
         names.forEach(this::close);
-        topics.replaceAll((name, topic) -> topic.pruned() ? topic.forgotten() : topic);
     }
 
     private TopicModel topic(String name) {
@@ -310,7 +309,7 @@ final class LedgerModel {
             codes.add(FailureCode.TOO_EARLY);
         }
         close(prune.decision());
-        topics.put(prune.decision(), topic(prune.decision()).withoutVotes());
+        topics.put(prune.decision(), topic(prune.decision()).withoutVotes().forgotten());
     }
 
     private void put(PublicKey sender, PutValue put, EnumSet<FailureCode> codes) {
@@ -351,7 +350,7 @@ final class LedgerModel {
         if (keys(sender) > limits.keys()) {
             codes.add(FailureCode.TOO_MANY_KEYS);
         }
-        if (bytes(sender) > limits.bytes()) {
+        if (Math.max(valueBytes(sender), bytes(sender) - valueBytes(sender)) > limits.bytes()) {
             codes.add(FailureCode.STATE_QUOTA_EXCEEDED);
         }
     }
@@ -425,5 +424,14 @@ final class LedgerModel {
                 .mapToLong(LedgerTerms.Weight::weight)
                 .findFirst()
                 .orElse(1);
+    }
+
+    /** The part of the bytes that counts against the quota of the key-value store. */
+    private long valueBytes(PublicKey sender) {
+        return values.entrySet().stream()
+                .filter(each -> each.getValue().owner().equals(sender))
+                .mapToLong(
+                        each -> each.getKey().length() + each.getValue().value().length())
+                .sum();
     }
 }

@@ -45,8 +45,9 @@ class LedgerTest {
     /** The state contains every kind of record, so the root changes if a format changes. */
     @Test
     void theFormatsOfStateAndReceiptsStayTheSame() {
+        List<String> roots = new ArrayList<>();
         LedgerTestChain chain = LedgerTestChain.fresh();
-        assertThat(chain.root().toHex()).isEqualTo("3ef56bb8a0dec407790edb1abbc952243d4a9c59353392be7161485b5724a938");
+        roots.add(chain.root().toHex());
 
         List<TransactionResult> receipts = new ArrayList<>(chain.block(
                 chain.transaction(ANNA, new RegisterInstance("a"), put("k", "v"), put("gone", "v")),
@@ -58,17 +59,17 @@ class LedgerTest {
                 chain.transaction(BEN, vote("b", "lunch", "stew")),
                 chain.transaction(ANNA, new DeleteValue("gone", Optional.empty()))));
 
-        assertThat(MerkleTree.root(receipts.stream()
-                                .map(TransactionResult::toBytes)
-                                .toList())
-                        .toHex())
-                .isEqualTo("fdae77829936a4a9ad7a0657f2bdf8858f3ee62f23e7cc2d4dac5c7993f5575d");
-        assertThat(chain.root().toHex()).isEqualTo("8411bc678686457329379630afab63aba44c486c7f4b5fb08c1128e8336d16b8");
+        roots.add(MerkleTree.root(
+                        receipts.stream().map(TransactionResult::toBytes).toList())
+                .toHex());
+        roots.add(chain.root().toHex());
+        Golden.check("roots-of-values.txt", roots);
     }
 
     /** The same for lists, secret ballots, deadlines and prunings. */
     @Test
     void theFormatsOfDecisionsStayTheSame() {
+        List<String> roots = new ArrayList<>();
         LedgerTestChain chain = new LedgerTestChain(
                 new LedgerTerms(10, 10, 10, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, 5L))));
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
@@ -103,12 +104,11 @@ class LedgerTest {
                 chain.transaction(ANNA, new RevealBallot("a", "secret", "x", NONCE), new PruneDecision("short")),
                 chain.transaction(ANNA, vote("b", "short", "x"))));
 
-        assertThat(MerkleTree.root(receipts.stream()
-                                .map(TransactionResult::toBytes)
-                                .toList())
-                        .toHex())
-                .isEqualTo("d7c59f249fe2094bd8eb9348853112db8cb52dd06f4efe7673b9fb70dc9be256");
-        assertThat(chain.root().toHex()).isEqualTo("28d3b98a470f5e22bb6b3cea42007fceea95dcb08ce13f1f59f6749b5fc96c35");
+        roots.add(MerkleTree.root(
+                        receipts.stream().map(TransactionResult::toBytes).toList())
+                .toHex());
+        roots.add(chain.root().toHex());
+        Golden.check("roots-of-decisions.txt", roots);
     }
 
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);

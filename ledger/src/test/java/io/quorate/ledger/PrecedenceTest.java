@@ -8,22 +8,24 @@ import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.store.TableKeys;
+import io.quorate.chain.store.TableReader;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
+import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.quorum.QuorumOperation.CommitBallot;
 import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
 import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.ledger.quorum.QuorumOperation.RegisterInstance;
 import io.quorate.ledger.quorum.QuorumOperation.RevealBallot;
-import io.quorate.ledger.values.KvOperation.PutValue;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,8 +117,12 @@ class PrecedenceTest {
 
         /** Uses up Ben's limit of bytes. */
         void fill() {
-            long left = LIMITS.bytes() - chain.queries().usage(BEN).bytes();
-            chain.succeed(BEN, new PutValue("z", Bytes.of(new byte[(int) left - 1]), Optional.empty()));
+            QuorumProto.Usage used = new TableReader(chain.state()).getOrDefault(QuorumTables.USAGE, BEN.toHex());
+            // Only the quota is tested here, so the usage is set rather than spent.
+            chain.entries()
+                    .put(
+                            TableKeys.of(QuorumTables.USAGE, BEN.toHex()),
+                            used.toBuilder().setBytes(LIMITS.bytes()).build().toByteArray());
         }
 
         /** Uses up Ben's limit of open decisions. */

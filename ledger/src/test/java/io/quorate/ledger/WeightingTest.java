@@ -312,8 +312,8 @@ class WeightingTest {
     @ParameterizedTest
     @ValueSource(longs = {0, -1, (1L << 60) + 1, Long.MAX_VALUE})
     void weightsInGenesisAreLimited(long weight) {
-        assertThatIllegalArgumentException().isThrownBy(() -> granting(weight));
-        assertThatIllegalArgumentException().isThrownBy(() -> granting(1L << 60, 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> new LedgerTestChain(granting(weight)));
+        assertThatIllegalArgumentException().isThrownBy(() -> new LedgerTestChain(granting(1L << 60, 1)));
     }
 
     private static LedgerTerms granting(long... weights) {

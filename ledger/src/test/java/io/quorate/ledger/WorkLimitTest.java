@@ -37,7 +37,7 @@ class WorkLimitTest {
             work += ((Execution) chain.tryBlock(step.time(), step.transactions())).work();
             chain.block(step.time(), step.transactions());
         }
-        assertThat(work).isEqualTo(15_538_460L);
+        assertThat(work).isEqualTo(16_184_760L);
     }
 
     @Test

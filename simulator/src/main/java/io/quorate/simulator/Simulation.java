@@ -3,6 +3,7 @@ package io.quorate.simulator;
 import io.quorate.simulator.cluster.Run;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
 
@@ -26,5 +27,10 @@ public final class Simulation {
     /** Runs a scenario and reports its events to several observers, in this order. */
     public static RunResult run(Scenario scenario, List<RunObserver> observers) {
         return Run.of(scenario, observers);
+    }
+
+    /** Runs a scenario with a user's modules beside the built-in ones. */
+    public static RunResult run(Scenario scenario, List<RunObserver> observers, ModuleSetup modules) {
+        return Run.of(scenario, observers, modules);
     }
 }

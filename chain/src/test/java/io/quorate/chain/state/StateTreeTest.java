@@ -182,7 +182,7 @@ class StateTreeTest {
     }
 
     private static StateKey key(int name) {
-        return Space.TABLE.key(ByteBuffer.allocate(4).putInt(name).array());
+        return StateKey.of(ByteBuffer.allocate(5).put((byte) 'k').putInt(name).array());
     }
 
     private static Hash closePath(Random random) {

@@ -50,7 +50,7 @@ public final class NewModuleOptions {
     }
 
     /** The jars, read once. */
-    List<ModuleJar> jars() {
+    public List<ModuleJar> jars() {
         jars = jars.or(() -> Optional.of(files.stream().map(Chains::jar).toList()));
         return jars.orElseThrow();
     }
@@ -112,5 +112,20 @@ public final class NewModuleOptions {
                 "--module-settings " + spec.name() + ": ",
                 () -> schema.decodeSettings(Encoding.embed(ProtoJson.parse(schema.settings(), Json.read(json)))));
         return new ModuleSpec(spec.name(), spec.version(), Encoding.embed(parsed), spec.jar());
+    }
+
+    /** The options as they were given, but without white space in JSON, so that a command line can be split at spaces. */
+    public List<String> arguments() {
+        List<String> words = new ArrayList<>();
+        files.forEach(file -> words.addAll(List.of("--module", file.toString())));
+        settings.forEach((name, text) -> words.addAll(List.of(
+                "--module-settings",
+                name + "="
+                        + (text.startsWith("@")
+                                ? text
+                                : Json.read(text.getBytes(StandardCharsets.UTF_8))
+                                        .toString()
+                                        .replace(" ", "\\u0020")))));
+        return words;
     }
 }

@@ -5,11 +5,11 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.report.Trace;
-import io.quorate.simulator.scenario.Scenario;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -61,7 +61,7 @@ public final class ReplayCommand implements Callable<Integer> {
             if (!head.startsWith(TraceFile.HEAD)) {
                 throw OperatorException.failure(file + " is not a trace of quorate simulate");
             }
-            return replay(scenario(head.substring(TraceFile.HEAD.length())), recorded);
+            return replay(command(head.substring(TraceFile.HEAD.length())), recorded);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -87,24 +87,25 @@ public final class ReplayCommand implements Callable<Integer> {
         return OperatorException.failure("cannot read " + file + ": " + FileErrors.reason(e), e);
     }
 
-    private Scenario scenario(String options) {
+    private SimulateCommand command(String options) {
         SimulateCommand command = new SimulateCommand(terminal);
         try {
             new CommandLine(command).parseArgs(options.split(" ", -1));
         } catch (ParameterException e) {
             throw OperatorException.failure("the first line of " + file + " has invalid options: " + e.getMessage());
         }
-        return command.scenario();
+        return command;
     }
 
-    private int replay(Scenario scenario, BufferedReader recorded) {
+    private int replay(SimulateCommand command, BufferedReader recorded) {
         Comparison comparison = new Comparison(recorded);
-        Simulation.run(scenario, new Trace(comparison::take) {
+        Trace trace = new Trace(comparison::take) {
             @Override
             public boolean hasSeenEnough() {
                 return comparison.finished;
             }
-        });
+        };
+        Simulation.run(command.scenario(), List.of(trace), command.modules().setup());
         comparison.readFailure.ifPresent(e -> {
             throw unreadable(e);
         });

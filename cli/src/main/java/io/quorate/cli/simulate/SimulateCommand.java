@@ -1,10 +1,13 @@
 package io.quorate.cli.simulate;
 
 import io.quorate.api.text.Nearest;
+import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
+import io.quorate.simulator.Simulation;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.Delays;
 import io.quorate.simulator.scenario.Scenario;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
@@ -38,6 +42,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  quorate simulate --nodes 5 --faulty 1",
+            "  quorate simulate --mix --module escrow.jar",
             "  quorate simulate --nodes 7 --faulty 2 --byzantine silent,equivocate --delay wan --rounds 10",
             "  quorate simulate --nodes 4 --partition 1s..5s:0,1/2,3 --loss 0.05"
         })
@@ -162,6 +167,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Mixin
+    private final NewModuleOptions modules = new NewModuleOptions();
+
     public SimulateCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -170,12 +178,22 @@ public final class SimulateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         checkCombinations();
         checkScheme();
-        if (minutes.isPresent()) {
-            return soak(minutes.get());
+        SimulatedModules simulated = modules();
+        int status = minutes.isPresent() ? soak(minutes.get(), simulated.setup()) : show(simulated.setup());
+        return simulated.report(terminal) ? status : 1;
+    }
+
+    SimulatedModules modules() {
+        return new SimulatedModules(modules);
+    }
+
+    private int show(ModuleSetup setup) {
+        if (trace.isPresent() && modules.arguments().stream().anyMatch(word -> word.contains(" "))) {
+            throw OperatorException.usage("simulate: with --trace, the paths of modules must not contain spaces");
         }
         Scenario scenario = scenario();
         SimulationShow show =
-                new SimulationShow(terminal, scenario, mix ? 0 : rounds(), new SimulationShow.Style(live, json));
+                new SimulationShow(terminal, scenario, setup, mix ? 0 : rounds(), new SimulationShow.Style(live, json));
         return show.run(trace, html, replayOptions());
     }
 
@@ -187,13 +205,21 @@ public final class SimulateCommand implements Callable<Integer> {
         }
     }
 
-    private int soak(int length) throws InterruptedException {
+    private int soak(int length, ModuleSetup setup) throws InterruptedException {
         int parallelRuns = jobs.orElse(1);
         if (length < 1 || length > MAX_MINUTES || parallelRuns < 1 || parallelRuns > MAX_JOBS) {
             throw OperatorException.usage("simulate: --minutes must be between 1 and " + MAX_MINUTES
                     + ", and --jobs between 1 and " + MAX_JOBS);
         }
-        return new Soak(terminal, checkedRounds(), scheme, json, keep).run(seed, parallelRuns, length);
+        return new Soak(
+                        terminal,
+                        checkedRounds(),
+                        scheme,
+                        json,
+                        keep,
+                        modules.arguments(),
+                        (scenario, observer) -> Simulation.run(scenario, List.of(observer), setup))
+                .run(seed, parallelRuns, length);
     }
 
     /** Rejects options that contradict each other, or that have no effect without another option. */
@@ -303,6 +329,7 @@ public final class SimulateCommand implements Callable<Integer> {
         if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
+        options.addAll(modules.arguments());
         if (mix) {
             options.add("--mix");
             stopAfter.ifPresent(count -> options.addAll(List.of("--stop-after", Long.toString(count))));

@@ -6,6 +6,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.report.Narrator;
 import io.quorate.simulator.report.RoundSummary;
 import io.quorate.simulator.report.RoundSummaryText;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param rounds maximum number of rounds to print; 0 for a random mix, whose parts are printed instead
  */
-record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style style) {
+record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules, long rounds, Style style) {
     private static final int DEFAULT_WIDTH = 100;
     private static final long LIVE_LINE_DELAY_MILLIS = 25;
     private static final int MANY_NODES_OR_ROUNDS = 100;
@@ -70,7 +71,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, long rounds, Style s
         }
         Optional<SpaceTimeDiagram> diagram = html.map(path -> new SpaceTimeDiagram(scenario));
         diagram.ifPresent(all::add);
-        RunResult runResult = Simulation.run(scenario, all);
+        RunResult runResult = Simulation.run(scenario, all, modules);
         narrator.finish();
         runNarration.finish();
         diagram.ifPresent(drawn -> FileErrors.explain(

@@ -7,7 +7,6 @@ import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
-import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.FailedSeed;
@@ -42,14 +41,10 @@ final class Soak {
     private final String scheme;
     private final boolean json;
     private final Optional<Path> keep;
+    private final List<String> moduleOptions;
     private final BiFunction<Scenario, RunObserver, RunResult> run;
     private final Map<Long, Path> traces = new TreeMap<>();
     private long nextLine;
-
-    /** The scheme is that of the validators' signatures. */
-    Soak(Terminal terminal, long views, String scheme, boolean json, Optional<Path> keep) {
-        this(terminal, views, scheme, json, keep, Simulation::run);
-    }
 
     Soak(
             Terminal terminal,
@@ -57,9 +52,11 @@ final class Soak {
             String scheme,
             boolean json,
             Optional<Path> keep,
+            List<String> moduleOptions,
             BiFunction<Scenario, RunObserver, RunResult> run) {
         this.terminal = terminal;
         this.views = views;
+        this.moduleOptions = moduleOptions;
         this.scheme = scheme;
         this.json = json;
         this.keep = keep;
@@ -168,6 +165,7 @@ final class Soak {
         if (!scheme.equals(ChainSettings.SIMULATED)) {
             options.addAll(List.of("--scheme", scheme));
         }
+        options.addAll(moduleOptions);
         return options;
     }
 

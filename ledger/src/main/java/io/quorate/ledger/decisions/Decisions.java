@@ -21,7 +21,8 @@ import java.util.Optional;
  *
  * <pre>{@code
  * Optional<String> result = Decisions.find(context, topic)
- *         .filter(decision -> decision.rules().agreesWith(agreedRules))
+ *         .filter(decision -> decision.rules().listsExactly(agreedElectors))
+ *         .filter(decision -> decision.rules().quorum() == QuorumKind.SUPERMAJORITY)
  *         .flatMap(decision -> decision.result(context.time()));
  * }</pre>
  *

@@ -6,6 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.proto.QuorumProto;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -106,6 +107,13 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     /** Whether only the instances of a list may vote. */
     public boolean isListed() {
         return electors.list().isPresent();
+    }
+
+    /** Whether the electors are exactly these instances, in any order, without groups. */
+    public boolean listsExactly(List<String> instances) {
+        return instances.size() == electors.size()
+                && instances.stream().distinct().count() == instances.size()
+                && electors.list().equals(Optional.of(hashOf(new Electorate.Listed(instances))));
     }
 
     /** Whether votes are committed first and revealed later. */

@@ -148,7 +148,10 @@ final class Finalizer {
             BlockTree.Result result = tree.execute(block.id(), new BlockRules(config, epoch));
             if (!(result instanceof BlockTree.Result.Valid valid)) {
                 // consensus.md, Blocks and execution: a root that then differs from its header stops the node
-                throw new IllegalStateException("the final block " + block + " does not execute: " + result);
+                throw new IllegalStateException(
+                        "this node's result of block " + block.height() + " differs from the certified one ("
+                                + (result instanceof BlockTree.Result.Invalid invalid ? invalid.reason() : result)
+                                + "): a module is not deterministic, or this node's software or state is faulty; see docs/modules.md");
             }
             Execution execution = valid.execution();
             next = epoch.isLast(block.header()) ? Optional.of(start(block, execution)) : Optional.empty();

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Wraps the application and turns its unexpected exceptions and stack overflows into an invalid block, so that a bug triggered by one
+ * Wraps the application and turns its unexpected exceptions and errors, such as stack overflows, into an invalid block, so that a bug triggered by one
  * transaction does not stop every validator at once. If the block is final nevertheless, the finalizer stops the node.
  * Storage failures are passed through.
  */
@@ -40,7 +40,7 @@ public record GuardedApplication(Application application) implements Application
             return execution.get();
         } catch (StorageException e) {
             throw e;
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             return new Outcome.Invalid(new Refusal(INTERNAL, "executing it failed: " + e));
         }
     }
@@ -60,7 +60,7 @@ public record GuardedApplication(Application application) implements Application
             return check.get();
         } catch (StorageException e) {
             throw e;
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             return Optional.of(new Refusal(INTERNAL, "checking it failed: " + e));
         }
     }

@@ -20,6 +20,10 @@ public enum Invariant {
     DURABILITY("something final was lost", true),
     /** All nodes have the same state at the same height. */
     EQUAL_STATES("equal heights have different states", true),
+    /** Every execution of a block on one state has the same result. */
+    DETERMINISM("a module is not deterministic", true),
+    /** What the test of a module demands of every final state. */
+    MODULE_INVARIANT("an invariant of a module does not hold", true),
     /** No honest validator is accused or punished. */
     HONEST_ACCUSED("an honest validator is accused", true),
     /**

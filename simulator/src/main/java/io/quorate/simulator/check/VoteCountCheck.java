@@ -6,6 +6,7 @@ import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.ballots.Commitment;
+import io.quorate.ledger.quorum.QuorumModule;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.protocol.types.Block;
@@ -46,10 +47,13 @@ final class VoteCountCheck {
             if (receipts.get(i) instanceof TransactionResult.Ok ok) {
                 Transaction transaction = block.transactions().get(i);
                 for (int part = 0; part < ok.results().size(); part++) {
-                    add(
-                            transaction.sender(),
-                            Ledger.operation(transaction.operations().get(part)),
-                            Ledger.result(ok.results().get(part)));
+                    if (Operation.isFor(
+                            QuorumModule.NAME, transaction.operations().get(part))) {
+                        add(
+                                transaction.sender(),
+                                Ledger.operation(transaction.operations().get(part)),
+                                Ledger.result(ok.results().get(part)));
+                    }
                 }
             }
         }

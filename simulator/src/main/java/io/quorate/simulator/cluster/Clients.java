@@ -17,6 +17,7 @@ import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.KeyValueHistory;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Simulated clients that submit transactions: valid ones, duplicates, expired or badly signed ones, and votes that
@@ -57,13 +59,15 @@ final class Clients {
     private final Map<TransactionId, Transaction> markers = new TreeMap<>();
     private final Map<Integer, Transaction> markerOfNode = new TreeMap<>();
     private final VotingClients votingClients;
+    private final ModuleClients moduleClients;
     private final StoreReader storeReader;
     private Round latestLeaderRound = Round.GENESIS;
     private long sentValues;
     private long salt;
     private boolean busy;
 
-    Clients(World world, SimulatedScheme scheme, SignatureScheme accounts, Scenario scenario) {
+    Clients(World world, SimulatedScheme scheme, SignatureScheme accounts, Scenario scenario, ModuleSetup modules) {
+        this.moduleClients = new ModuleClients(world, modules, scheme);
         this.world = world;
         this.scenario = scenario;
         this.random = SeededRandom.of(scenario.seed(), "clients");
@@ -86,6 +90,7 @@ final class Clients {
 
     /** Starts the clients if the scenario has any load. */
     void start() {
+        moduleClients.start();
         busy = scenario.clientLoad().perSecond() > 0;
         if (busy) {
             for (int i = 0; i < VOTERS; i++) {
@@ -103,6 +108,7 @@ final class Clients {
 
     /** Stops all clients. */
     void stop() {
+        moduleClients.stop();
         busy = false;
     }
 
@@ -157,8 +163,8 @@ final class Clients {
         return expiring(random.pick(voters), inMillis, put("expiring", "x"));
     }
 
-    Transaction expiring(Signer sender, long inMillis, Operation operation) {
-        Transaction.Draft draft = draft(sender, inMillis, operation);
+    Transaction expiring(Signer sender, long inMillis, Operation... operations) {
+        Transaction.Draft draft = draft(sender, inMillis, operations);
         return draft.signed(sender.sign(draft.signingBytes()));
     }
 
@@ -207,22 +213,22 @@ final class Clients {
         return new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty());
     }
 
-    Transaction transaction(Signer sender, Operation operation) {
-        return expiring(sender, LIFETIME_MILLIS, operation);
+    Transaction transaction(Signer sender, Operation... operations) {
+        return expiring(sender, LIFETIME_MILLIS, operations);
     }
 
-    private Transaction.Draft draft(Signer sender, long inMillis, Operation operation) {
+    private Transaction.Draft draft(Signer sender, long inMillis, Operation... operations) {
         return new Transaction.Draft(
                 world.genesis().chain(),
                 sender.publicKey(),
                 new Transaction.Salt(0, salt++),
                 new BlockTime(nowMillis() + inMillis),
-                List.of(operation.encode()));
+                Stream.of(operations).map(Operation::encode).toList());
     }
 
     /** Submits a transaction to every node. */
-    void submitToAll(Signer sender, Operation operation) {
-        Transaction transaction = transaction(sender, operation);
+    void submitToAll(Signer sender, Operation... operations) {
+        Transaction transaction = transaction(sender, operations);
         world.machines().forEach(node -> submit(transaction, node));
     }
 
@@ -265,6 +271,7 @@ final class Clients {
     }
 
     void finalized(SimulatedNode node, Block block, List<TransactionResult> receipts) {
+        moduleClients.finalized(node, receipts);
         storeReader.finalized(block.height());
         if (!block.transactions().isEmpty()) {
             storeClients.forEach(client -> client.finalized(node, receipts));
@@ -280,6 +287,7 @@ final class Clients {
 
     void answered(SimulatedNode node, TransactionId transaction, Optional<Application.Refusal> refusal) {
         if (refusal.isPresent()) {
+            moduleClients.refused(transaction, refusal.get());
             storeClients.forEach(client -> client.refused(node, transaction));
             if (markers.containsKey(transaction) && refusal.get().code().equals(Admission.Refused.MEMPOOL_FULL)) {
                 retry(markers.get(transaction), node);

@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
@@ -48,8 +49,8 @@ public final class Run {
     private long heightAtHeal;
     private long viewsAtHeal;
 
-    private Run(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs) {
-        this.world = new World(scenario, observers, ledger -> ledger, costs);
+    private Run(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs, ModuleSetup modules) {
+        this.world = new World(scenario, observers, chain -> chain, costs, modules);
         this.faultInjector = new FaultInjector(world);
         this.penaltyCheck = new PenaltyCheck(world);
         this.forkExamination = new ForkExamination(world);
@@ -62,7 +63,15 @@ public final class Run {
 
     /** Runs a scenario in which simulated signatures may have costs. */
     public static RunResult of(Scenario scenario, List<RunObserver> observers, Optional<Costs> costs) {
-        Run run = new Run(scenario, observers, costs);
+        return execute(new Run(scenario, observers, costs, ModuleSetup.BUILT_IN));
+    }
+
+    /** Runs a scenario with a user's modules. */
+    public static RunResult of(Scenario scenario, List<RunObserver> observers, ModuleSetup modules) {
+        return execute(new Run(scenario, observers, Optional.empty(), modules));
+    }
+
+    private static RunResult execute(Run run) {
         Optional<Violation> violation = Optional.empty();
         try {
             run.runWithFaults();
@@ -71,7 +80,7 @@ public final class Run {
                 run.checkFinalState();
             }
         } catch (Violation found) {
-            violation = Optional.of(run.mostSignificant(found));
+            violation = run.world.divergence().or(() -> Optional.of(run.mostSignificant(found)));
         }
         return run.outcome(violation);
     }

@@ -1,9 +1,9 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.ingress.EpochSets;
@@ -23,6 +23,8 @@ import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
 import io.quorate.simulator.check.Checker;
 import io.quorate.simulator.check.ProgressCheck;
+import io.quorate.simulator.check.Violation;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.network.SimulatedNetwork;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.CharacterKind;
@@ -56,6 +58,7 @@ final class World implements NodeRoles {
     private final SignatureScheme scheme;
     private final Optional<CostModel> costs;
     private final ValidatorKeys keys;
+    private final Genesis genesis;
     private final Verifier verifier;
     private final SharedGenesis application;
     private final SimulatedNetwork network;
@@ -73,13 +76,15 @@ final class World implements NodeRoles {
     private int behind;
 
     private Optional<ProgressCheck> progressCheck = Optional.empty();
+    private Optional<Violation> divergence = Optional.empty();
 
-    /** Creates a world whose application is based on the ledger. */
+    /** Creates a world whose application is based on the chain of these modules. */
     World(
             Scenario scenario,
             List<RunObserver> observers,
             UnaryOperator<Application> application,
-            Optional<Costs> costs) {
+            Optional<Costs> costs,
+            ModuleSetup modules) {
         this.scenario = scenario;
         this.observers = List.copyOf(observers);
         SimulatedScheme simulated = new SimulatedScheme(scenario.seed());
@@ -92,9 +97,13 @@ final class World implements NodeRoles {
         SignatureScheme accounts =
                 signing.newest().publicKeyLength() > simulated.publicKeyLength() ? signing.newest() : simulated;
         this.keys = new ValidatorKeys(scenario, signing, accounts);
-        Genesis genesis = keys.genesis();
+        this.genesis = keys.genesis().withModules(modules.specs());
         this.verifier = Verifier.of(genesis, scheme, simulated);
-        this.application = new SharedGenesis(application.apply(Ledger.chain(genesis, scheme, simulated)), genesis);
+        Chain chain = modules.chain(genesis, scheme, simulated);
+        this.application = new SharedGenesis(
+                application.apply(
+                        modules.added().isEmpty() ? chain : new DeterminismCheck(chain, genesis, this::diverged)),
+                genesis);
         this.checker = new Checker(
                 genesis,
                 scenario.nodes(),
@@ -104,8 +113,20 @@ final class World implements NodeRoles {
         addNodes();
         this.network = new SimulatedNetwork(
                 machines.size(), scenario.conditions(), SeededRandom.of(scenario.seed(), "network"));
-        this.clients = new Clients(this, simulated, accounts, scenario);
+        this.clients = new Clients(this, simulated, accounts, scenario, modules);
         this.operators = new ValidatorOperators(this);
+    }
+
+    private void diverged(Violation violation) {
+        divergence = divergence.or(() -> Optional.of(violation));
+        queue.after(0, () -> {
+            throw violation;
+        });
+    }
+
+    /** The first execution that differed from another. It explains any violation that follows. */
+    Optional<Violation> divergence() {
+        return divergence;
     }
 
     private void addNodes() {
@@ -171,7 +192,7 @@ final class World implements NodeRoles {
     }
 
     Genesis genesis() {
-        return keys.genesis();
+        return genesis;
     }
 
     SignatureScheme scheme() {

@@ -1,6 +1,8 @@
 package io.quorate.simulator.report;
 
+import io.quorate.chain.module.Operation;
 import io.quorate.ledger.Ledger;
+import io.quorate.ledger.values.KvModule;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -363,7 +365,9 @@ public final class Narrator implements RunObserver {
         List<String> words = new ArrayList<>();
         for (Transaction transaction : block.transactions()) {
             for (byte[] operation : transaction.operations()) {
-                if (words.size() < MAX_VALUES && Ledger.operation(operation) instanceof KvOperation.PutValue put) {
+                if (words.size() < MAX_VALUES
+                        && Operation.isFor(KvModule.NAME, operation)
+                        && Ledger.operation(operation) instanceof KvOperation.PutValue put) {
                     words.add(put.value().toText());
                 }
             }

@@ -78,6 +78,16 @@ public final class SimulatedScheme implements SignatureScheme {
         return checks;
     }
 
+    /** The account of a name. It is the same in all runs, so that a module's settings can name it. */
+    public static PublicKey account(String name) {
+        return PublicKey.of(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());
+    }
+
+    /** The signer of an {@link #account}. */
+    public Signer signerOf(String name) {
+        return Signer.of(account(name), message -> sign(account(name), message));
+    }
+
     /** The signer whose seed is the hash of a name. */
     public Signer named(String name) {
         return signer(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());

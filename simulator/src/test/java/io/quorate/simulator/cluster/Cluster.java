@@ -8,6 +8,7 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.TransactionId;
+import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.scenario.ChainSettings;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
@@ -48,7 +49,7 @@ final class Cluster implements RunObserver {
     }
 
     Cluster(Scenario scenario, UnaryOperator<Application> application) {
-        this.world = new World(scenario, List.of(this), application, Optional.empty());
+        this.world = new World(scenario, List.of(this), application, Optional.empty(), ModuleSetup.BUILT_IN);
     }
 
     static Scenario scenario(long seed, String delays, double loss, long epochMillis, long... powers) {

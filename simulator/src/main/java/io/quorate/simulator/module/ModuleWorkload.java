@@ -1,0 +1,37 @@
+package io.quorate.simulator.module;
+
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.StateReader;
+import io.quorate.protocol.types.BlockTime;
+import java.util.List;
+
+/** The calls that simulated clients send. It must draw all randomness from the step, so that a seed repeats a run. */
+@FunctionalInterface
+public interface ModuleWorkload {
+    /** Submits some transactions, or none. Called about twenty times a second of virtual time. */
+    void step(Step step);
+
+    /** What a client can do at one moment. */
+    interface Step {
+        /** A number from 0 to {@code bound - 1}. */
+        int random(int bound);
+
+        /** One of the options. */
+        default <T> T pick(List<T> options) {
+            return options.get(random(options.size()));
+        }
+
+        /** The final state of one honest node, which may be behind. */
+        StateReader state();
+
+        /** The client's clock. */
+        BlockTime time();
+
+        /**
+         * Sends a transaction to a random node. It may fail, or be lost.
+         *
+         * @param sender the name of any account: see {@link SimulatedScheme#account}
+         */
+        void submit(String sender, Operation... operations);
+    }
+}

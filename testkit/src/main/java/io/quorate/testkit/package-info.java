@@ -1,0 +1,6 @@
+/**
+ * Tests for modules: {@link io.quorate.testkit.ModuleTester} runs one alone, and {@link io.quorate.testkit.ModuleCluster}
+ * on a simulated cluster. Both fail with an {@link java.lang.AssertionError}.
+ */
+@org.jspecify.annotations.NullMarked
+package io.quorate.testkit;

@@ -1,5 +1,5 @@
 'use strict';
-// The dashboard of one of four validators, the last of which lies: node network.js URL CHROMIUM PROFILE
+// The dashboard of one of four validators, the last of which is Byzantine: node network.js URL CHROMIUM PROFILE
 const assert = require('node:assert/strict');
 const { ask, open, until, untilSays, run } = require('./browser.js');
 
@@ -51,13 +51,13 @@ run(async () => {
   assert.equal(await page.locator('main img, main script').count(), 0);
   assert.equal(await page.evaluate(() => window.hit), undefined);
 
-  // Who lied, and who is connected.
+  // Who equivocated, and who is connected.
   await until(page, () => Array.from(document.querySelectorAll('#evidence tbody tr'))
     .some((row) => row.textContent.includes('dave') && row.textContent.includes('Equivocation')));
   await until(page, () => ['bob', 'charlie'].every((name) =>
     Array.from(document.querySelectorAll('#peers tbody th')).some((cell) => cell.textContent === name)));
 
-  // On a phone, and in a dark room.
+  // On a phone, and in dark mode.
   for (const [width, height] of [[390, 844], [1280, 900]]) {
     await page.setViewportSize({ width, height });
     await until(page, (most) => document.documentElement.scrollWidth <= most

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.Ledger;
 import io.quorate.protocol.replica.Replica;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.storage.BasePath;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class NoPlantedBugTest {
     private static final List<Class<?>> OF_EACH_MODULE =
-            List.of(Hash.class, Replica.class, BasePath.class, Ledger.class, CharacterKind.class, Main.class);
+            List.of(Hash.class, Replica.class, BasePath.class, Ledger.class, BehaviorKind.class, Main.class);
 
     @Test
     void noShippedModuleContainsAPlantedBug() throws Exception {

@@ -49,9 +49,9 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.simulator.byzantine.Adversaries;
 import io.quorate.simulator.byzantine.Adversary;
+import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
-import io.quorate.simulator.byzantine.Liar;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.time.SeededRandom;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -95,7 +95,7 @@ public final class ByzantineNode implements Network {
             case "occupy-verifiers" -> new Occupier(new VerifierAttack(chain, signer));
             case "twins" -> throw new IllegalArgumentException("twins are two machines: start this program twice");
             default ->
-                Adversaries.of(CharacterKind.ofLabel(label)
+                Adversaries.of(BehaviorKind.ofLabel(label)
                         .orElseThrow(() -> new IllegalArgumentException("no character is called " + label)));
         };
     }
@@ -105,7 +105,7 @@ public final class ByzantineNode implements Network {
         private static final int PER_TICK = 5_000;
 
         @Override
-        public void onTick(Liar self) {
+        public void onTick(AdversaryContext self) {
             sendToAll(new Message.VoteRequest(Round.of(1, 1)), PER_TICK);
         }
     }
@@ -121,7 +121,7 @@ public final class ByzantineNode implements Network {
         }
 
         @Override
-        public void onTick(Liar self) {
+        public void onTick(AdversaryContext self) {
             ReplicaSnapshot now = published.snapshot();
             for (int i = 0; i < PER_TICK && now.self().isPresent(); i++) {
                 Message message = attack.next(now.round().epoch(), now.self().get());
@@ -136,14 +136,14 @@ public final class ByzantineNode implements Network {
         private Optional<Block> newest = Optional.empty();
 
         @Override
-        public void onReceive(Liar self, Message message) {
+        public void onReceive(AdversaryContext self, Message message) {
             if (message instanceof Message.ProposalMessage proposalMessage) {
                 newest = Optional.of(proposalMessage.proposal().block());
             }
         }
 
         @Override
-        public void onTick(Liar self) {
+        public void onTick(AdversaryContext self) {
             newest.ifPresent(block -> sendToAll(new Message.BlockResponse(block, Optional.empty()), 1));
         }
     }
@@ -155,7 +155,7 @@ public final class ByzantineNode implements Network {
         private final List<Message> kept = new ArrayList<>();
 
         @Override
-        public void onReceive(Liar self, Message message) {
+        public void onReceive(AdversaryContext self, Message message) {
             boolean signed = message instanceof Message.VoteMessage || message instanceof Message.CertificateMessage;
             if (signed && kept.size() < MAX_KEPT) {
                 kept.add(message);
@@ -163,7 +163,7 @@ public final class ByzantineNode implements Network {
         }
 
         @Override
-        public void onTick(Liar self) {
+        public void onTick(AdversaryContext self) {
             kept.forEach(message -> sendToAll(message, 1));
         }
     }
@@ -172,7 +172,7 @@ public final class ByzantineNode implements Network {
         this.set = genesis.validators();
         this.network = network;
         int self = set.indexOf(signer.publicKey()).orElseThrow().number();
-        Liar liar = new Liar(
+        AdversaryContext liar = new AdversaryContext(
                 self,
                 genesis.chain(),
                 set,
@@ -307,13 +307,13 @@ public final class ByzantineNode implements Network {
 
     @Override
     public void send(PeerId peer, Message message) {
-        byzantineBehavior.said(message);
+        byzantineBehavior.sent(message);
         network.peer(peer).ifPresent(info -> distort(info, message));
     }
 
     @Override
     public void broadcast(Message message) {
-        byzantineBehavior.said(message);
+        byzantineBehavior.sent(message);
         network.peers().forEach(info -> distort(info, message));
     }
 

@@ -107,19 +107,20 @@ final class ClientHistory {
     void checkLinearizable(Consistency level) {
         KeyValueHistory history = new KeyValueHistory();
         for (Write write : writes) {
-            KeyValueHistory.Call call = history.ask(
+            KeyValueHistory.Call call = history.invoke(
                     write.key(),
-                    new KeyValueHistory.Question.Put(write.value(), new KeyValueHistory.Expected.Anything()),
+                    new KeyValueHistory.Request.Put(write.value(), new KeyValueHistory.Expected.Anything()),
                     write.start());
             write.answer()
                     .map(done -> (KvResult.Put) Ledger.result(
                             ((TransactionResult.Ok) done.receipt()).results().get(0)))
                     .ifPresent(put -> call.answer(
-                            put.created() ? KeyValueHistory.Told.CREATED : KeyValueHistory.Told.DONE, write.end()));
+                            put.created() ? KeyValueHistory.Response.CREATED : KeyValueHistory.Response.DONE,
+                            write.end()));
         }
         for (Read read : reads(level)) {
-            history.saw(read.key(), read.value(), read.start(), read.end());
-            assertThat(history.count(read.key())).isLessThanOrEqualTo(KeyValueHistory.MOST);
+            history.recordRead(read.key(), read.value(), read.start(), read.end());
+            assertThat(history.count(read.key())).isLessThanOrEqualTo(KeyValueHistory.MAX_CALLS_PER_KEY);
         }
         history.check();
     }

@@ -53,7 +53,7 @@ class BeyondToleranceTest {
                 }
             }
         };
-        for (Scenario scenario : TooManyLiars.forks().toList()) {
+        for (Scenario scenario : BeyondToleranceScenarios.forks().toList()) {
             long seed = scenario.seed();
             RunResult runResult = Simulation.run(scenario, runObserver);
             assertThat(runResult.accused()).as("seed %s", seed).allMatch(node -> !scenario.isHonest(node));
@@ -76,6 +76,6 @@ class BeyondToleranceTest {
     }
 
     private static RunResult run(int nodes, int faulty, String kind, long seed) {
-        return Simulation.run(TooManyLiars.scenario(nodes, faulty, kind, 10, seed));
+        return Simulation.run(BeyondToleranceScenarios.scenario(nodes, faulty, kind, 10, seed));
     }
 }

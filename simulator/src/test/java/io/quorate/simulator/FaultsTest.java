@@ -140,7 +140,7 @@ class FaultsTest {
     static Stream<Fault> aSlowNodeDoesNotDelayOthers() {
         return Stream.of(
                 new Fault.SlowPeer(100, 1_000, 2, 20),
-                new Fault.Narrow(100, 1_000, 2, 20_000),
+                new Fault.BandwidthLimit(100, 1_000, 2, 20_000),
                 new Fault.SlowDisk(100, 1_000, 2, 20));
     }
 
@@ -226,17 +226,17 @@ class FaultsTest {
         RunResult runResult = run(4, 60, new Fault.BitRot(300, 2));
         assertThat(stops)
                 .containsExactly(
-                        "2 is stopped, and its disk rots",
+                        "2 is stopped, and its journal is corrupted",
                         "2 will not start: a record of the journal is damaged: its checksum is wrong");
         assertThat(runResult.lost()).containsExactly(2);
     }
 
     @Test
     void aNodeWithADamagedCheckpointFetchesTheChainAgain() {
-        RunResult runResult = run(4, 60, new Fault.Checkpoints(0, 2), new Fault.CheckpointRot(600, 2, 100));
+        RunResult runResult = run(4, 60, new Fault.Checkpoints(0, 2), new Fault.CorruptCheckpoint(600, 2, 100));
         assertThat(stops)
                 .containsExactly(
-                        "2 is stopped, and its checkpoint rots",
+                        "2 is stopped, and its checkpoint is corrupted",
                         "2 will not start, so its database is moved away: a checkpoint of the state is damaged: its checksum is wrong");
         assertThat(runResult.lost()).isEmpty();
     }
@@ -288,7 +288,7 @@ class FaultsTest {
     @Test
     void aMovingPartitionChangesItsMembersAfterEachPeriod() {
         Fault.MovingPartition moving = new Fault.MovingPartition(100, 350, List.of(0, 0, 1, 1), true, 100);
-        assertThat(moving.stations())
+        assertThat(moving.phases())
                 .containsExactly(
                         new Fault.Partition(100, 200, List.of(0, 0, 1, 1), true),
                         new Fault.Partition(200, 300, List.of(1, 0, 0, 1), true),

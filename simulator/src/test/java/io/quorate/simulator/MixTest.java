@@ -6,7 +6,7 @@ import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.fleet.RandomMix;
 import io.quorate.simulator.report.Trace;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
@@ -96,8 +96,8 @@ class MixTest {
         assertThat(LongStream.range(0, 500)
                         .mapToObj(seed -> RandomMix.of(seed, 10))
                         .flatMap(scenario -> scenario.faulty().stream())
-                        .flatMap(validator -> validator.characters().stream()))
-                .contains(CharacterKind.values());
+                        .flatMap(validator -> validator.behaviors().stream()))
+                .contains(BehaviorKind.values());
     }
 
     /** A busy node handles all messages that arrived meanwhile in one step, so it syncs less often. */

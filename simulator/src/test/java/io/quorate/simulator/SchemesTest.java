@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.protocol.evidence.Forensics;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -28,10 +28,10 @@ class SchemesTest {
     }
 
     static Stream<Arguments> schemesAndCharacters() {
-        return schemes().flatMap(scheme -> Stream.of(CharacterKind.values()).map(kind -> Arguments.of(scheme, kind)));
+        return schemes().flatMap(scheme -> Stream.of(BehaviorKind.values()).map(kind -> Arguments.of(scheme, kind)));
     }
 
-    private static RunResult run(String scheme, CharacterKind kind) {
+    private static RunResult run(String scheme, BehaviorKind kind) {
         return Simulation.run(new Scenario(
                 77,
                 Collections.nCopies(4, 1L),
@@ -48,9 +48,9 @@ class SchemesTest {
     @Tag("full")
     void forensicsNamesTheTwinsOfAFork(String scheme) {
         // Simulated signatures find a likely scenario faster. With other hashes it may not fork, so the rest follows.
-        Stream<Scenario> likely =
-                TooManyLiars.forks().filter(scenario -> fork(scenario).isPresent());
-        assertThat(Stream.concat(likely, TooManyLiars.forks())
+        Stream<Scenario> likely = BeyondToleranceScenarios.forks()
+                .filter(scenario -> fork(scenario).isPresent());
+        assertThat(Stream.concat(likely, BeyondToleranceScenarios.forks())
                         .flatMap(scenario -> fork(scenario.withScheme(scheme)).stream())
                         .findFirst())
                 .hasValueSatisfying(
@@ -68,17 +68,17 @@ class SchemesTest {
     @MethodSource("schemes")
     @Tag("full")
     void anEquivocatorIsPunishedAndTheRunCanBeRepeated(String scheme) {
-        RunResult result = run(scheme, CharacterKind.EQUIVOCATE);
+        RunResult result = run(scheme, BehaviorKind.EQUIVOCATE);
         assertThat(result.violation()).isEmpty();
         assertThat(result.accused()).hasSize(1);
         assertThat(result.punished()).isEqualTo(result.accused());
-        assertThat(run(scheme, CharacterKind.EQUIVOCATE).fingerprint()).isEqualTo(result.fingerprint());
+        assertThat(run(scheme, BehaviorKind.EQUIVOCATE).fingerprint()).isEqualTo(result.fingerprint());
     }
 
     @ParameterizedTest
     @MethodSource("schemesAndCharacters")
     @Tag("full")
-    void eachCharacterIsTolerated(String scheme, CharacterKind kind) {
+    void eachCharacterIsTolerated(String scheme, BehaviorKind kind) {
         assertThat(run(scheme, kind).violation()).isEmpty();
     }
 }

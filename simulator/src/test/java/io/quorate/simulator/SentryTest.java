@@ -89,7 +89,7 @@ class SentryTest {
     @ValueSource(ints = {4, 12, 20})
     @Tag("full")
     void aValidatorBehindASentryLeadsItsShare(int nodes) {
-        Counter counter = run(nodes, List.of(new Fault.Behind(0, 3_600_000, HIDDEN, 1)));
+        Counter counter = run(nodes, List.of(new Fault.BehindSentry(0, 3_600_000, HIDDEN, 1)));
         assertThat(counter.hidden.size()).isGreaterThanOrEqualTo((int) (0.8 * VIEWS / nodes));
     }
 

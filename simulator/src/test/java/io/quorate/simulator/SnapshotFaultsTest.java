@@ -16,9 +16,9 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -69,7 +69,7 @@ class SnapshotFaultsTest implements RunObserver {
     }
 
     @Override
-    public void charged(long now, int machine, int peer, PeerFault fault) {
+    public void penalized(long now, int machine, int peer, PeerFault fault) {
         penalized.add(peer);
     }
 
@@ -112,7 +112,7 @@ class SnapshotFaultsTest implements RunObserver {
     }
 
     private static List<ByzantineValidator> byzantine(int node) {
-        return List.of(new ByzantineValidator(node, List.of(CharacterKind.HALF)));
+        return List.of(new ByzantineValidator(node, List.of(BehaviorKind.HALF)));
     }
 
     @Test

@@ -6,9 +6,9 @@ import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -57,7 +57,7 @@ class SplitTest {
         "SPLIT_FINALIZE, 4, 0, 8", "SPLIT_FINALIZE, 7, 0, 8", "SPLIT_FINALIZE, 7, 100, 40",
         "SPLIT_NOTARIZE, 4, 0, 8", "SPLIT_NOTARIZE, 7, 0, 8", "SPLIT_NOTARIZE, 7, 100, 40"
     })
-    void aValidatorThatSplitsItsVotesIsFoundInEveryRun(CharacterKind kind, int nodes, int load, long views) {
+    void aValidatorThatSplitsItsVotesIsFoundInEveryRun(BehaviorKind kind, int nodes, int load, long views) {
         LongStream.rangeClosed(1, RUNS).forEach(seed -> {
             Found found = new Found();
             RunResult runResult = Simulation.run(

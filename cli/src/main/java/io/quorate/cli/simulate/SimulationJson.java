@@ -10,8 +10,8 @@ import io.quorate.simulator.report.RoundSummary;
 import io.quorate.simulator.report.RoundSummary.Ballot;
 import io.quorate.simulator.report.RoundSummary.Result;
 import io.quorate.simulator.report.RoundSummary.Suspect;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +40,7 @@ final class SimulationJson {
         for (ByzantineValidator byzantineValidator : scenario.faulty()) {
             ObjectNode faultyNode = faultyNodes.addObject().put("node", byzantineValidator.node());
             ArrayNode kinds = faultyNode.putArray("kinds");
-            byzantineValidator.characters().stream().map(CharacterKind::label).forEach(kinds::add);
+            byzantineValidator.behaviors().stream().map(BehaviorKind::label).forEach(kinds::add);
         }
         node.put("quorum", total.leastQuorum().units());
         node.put("toleratedPower", total.toleratedByzantine().units());

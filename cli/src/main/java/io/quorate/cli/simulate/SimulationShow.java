@@ -54,7 +54,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
         RoundSummaryText text = new RoundSummaryText(scenario, width(), terminal.colour());
         List<RoundSummary> summaries = new ArrayList<>();
         if (!style.json()) {
-            text.head().forEach(terminal::print);
+            text.header().forEach(terminal::print);
             if (rounds == 0) {
                 ScenarioText.parts(scenario, width()).forEach(terminal::print);
             }
@@ -79,7 +79,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
         if (style.json()) {
             terminal.print(CliJson.pretty(SimulationJson.report(scenario, summaries, runResult, narrator.suspects())));
         } else {
-            text.foot(runResult, narrator.suspects()).forEach(terminal::print);
+            text.footer(runResult, narrator.suspects()).forEach(terminal::print);
         }
         return runResult.isGood() ? 0 : 1;
     }
@@ -87,7 +87,7 @@ record SimulationShow(Terminal terminal, Scenario scenario, ModuleSetup modules,
     private boolean needsProgress() {
         return rounds == 0
                 || scenario.nodes() > MANY_NODES_OR_ROUNDS
-                || scenario.leastMillis() > LONG_RUN_MILLIS
+                || scenario.minMillis() > LONG_RUN_MILLIS
                 || (style.json() && rounds > MANY_NODES_OR_ROUNDS);
     }
 

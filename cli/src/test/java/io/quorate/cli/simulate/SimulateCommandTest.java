@@ -7,7 +7,7 @@ import io.quorate.cli.CommandResult;
 import io.quorate.cli.Main;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,7 +82,7 @@ class SimulateCommandTest {
         assertThat(commandResult.out())
                 .contains("WARNING: 2 Byzantine of 4 is more than this set tolerates: it takes 7")
                 .contains("LIVENESS LOST")
-                .contains("The evidence names nobody.");
+                .contains("No evidence of misbehaviour.");
     }
 
     @Test
@@ -299,7 +299,7 @@ class SimulateCommandTest {
     @Test
     void helpListsEveryKind() {
         assertThat(run("simulate", "--help").out().replaceAll("\\s+", " "))
-                .contains(" " + String.join(", ", CharacterKind.labels()) + ".");
+                .contains(" " + String.join(", ", BehaviorKind.labels()) + ".");
     }
 
     @Test
@@ -401,7 +401,7 @@ class SimulateCommandTest {
                     --mix --minutes 0                | simulate: --minutes must be between 1 and 10000, and --jobs between 1 and 256
                     --mix --minutes 1 --jobs 0       | simulate: --minutes must be between 1 and 10000, and --jobs between 1 and 256
                     --loss -1                        | simulate: --loss -1.0: give a share from 0 to 1, such as 0.05
-                    --byzantine silent               | simulate: --byzantine needs --faulty N: how many nodes are to do it
+                    --byzantine silent               | simulate: --byzantine needs --faulty N: the number of Byzantine nodes
                     --minutes 5                      | simulate: --minutes requires --mix
                     --without 1                      | simulate: --without requires --mix
                     --partition 5s..1s               | simulate: --partition 5s..1s: it ends before it begins
@@ -428,7 +428,7 @@ class SimulateCommandTest {
         CommandResult commandResult = run("simulate", "--faulty", "1", "--byzantine", "silent+rude");
         assertThat(commandResult.err())
                 .isEqualTo("quorate: simulate: --byzantine rude: unknown; give some of "
-                        + String.join(", ", CharacterKind.labels()) + System.lineSeparator());
+                        + String.join(", ", BehaviorKind.labels()) + System.lineSeparator());
         assertThat(commandResult.status()).isEqualTo(2);
     }
 

@@ -141,7 +141,7 @@ class SoakTest {
                 like.transactions(),
                 like.messages(),
                 like.crashes(),
-                like.charges(),
+                like.peerFaults(),
                 like.answers(),
                 List.of(),
                 List.of(),

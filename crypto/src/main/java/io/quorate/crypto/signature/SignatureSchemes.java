@@ -101,7 +101,7 @@ public final class SignatureSchemes {
     }
 
     private static LibraryScheme several(String id, Function<String, LibraryScheme> each) {
-        return new SeveralSchemes(Stream.of(id.split(",", -1)).map(each).toList());
+        return new MultiScheme(Stream.of(id.split(",", -1)).map(each).toList());
     }
 
     private static LibraryScheme single(String id) {

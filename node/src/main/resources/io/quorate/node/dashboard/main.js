@@ -258,7 +258,7 @@ function showHealth(health) {
 function showFigures(health) {
   const minute = history.figures(60);
   setText(byId('latency'), minute.median === undefined ? '–' : millis(minute.median));
-  setText(byId('latency-note'), minute.worst === undefined ? 'no samples' : `max ${millis(minute.worst)} in the last minute`);
+  setText(byId('latency-note'), minute.worst === undefined ? 'no samples' : `max ${millis(minute.worst)} (last minute)`);
   const lately = history.figures(10);
   setText(byId('rate'), short(lately.blockRate));
   setText(byId('rate-note'), `${short(minute.blockRate)} over a minute`);

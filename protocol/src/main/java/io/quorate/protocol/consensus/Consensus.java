@@ -383,7 +383,7 @@ public final class Consensus {
             epoch.view(epoch.current()).recordTimedOut();
         } else if (timer instanceof Timer.Idle idle && idle.round().equals(epoch.round())) {
             makeUrgent();
-        } else if (timer instanceof Timer.Ripen recheck && recheck.round().equals(epoch.round())) {
+        } else if (timer instanceof Timer.Recheck recheck && recheck.round().equals(epoch.round())) {
             pacemaker.onRecheck();
             dirty = true;
         } else if (timer instanceof Timer.Repeat repeat && repeat.round().equals(epoch.round())) {

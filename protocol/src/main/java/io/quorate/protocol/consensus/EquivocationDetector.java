@@ -300,7 +300,7 @@ final class EquivocationDetector {
             state.recordLeaderEquivocated();
         }
         if (isFuture(epoch, state)) {
-            // validators.md: nodes pool evidence of future rounds for nobody
+            // validators.md: evidence of future rounds is never pooled
             defer(state);
         } else {
             effects.reportEvidence(evidence);

@@ -101,7 +101,7 @@ final class Pacemaker {
     void scheduleRecheck(Round round, Duration delay) {
         if (!recheckArmed) {
             recheckArmed = true;
-            effects.arm(new Timer.Ripen(round), delay);
+            effects.arm(new Timer.Recheck(round), delay);
         }
     }
 

@@ -23,7 +23,7 @@ public sealed interface Timer {
     record Repeat(Round round) implements OfRound {}
 
     /** Time to check a proposal again whose block time was ahead of the clock. */
-    record Ripen(Round round) implements OfRound {}
+    record Recheck(Round round) implements OfRound {}
 
     /** Time to forward certificates and proposals to peers that may lack them. */
     record Relay() implements Timer {}

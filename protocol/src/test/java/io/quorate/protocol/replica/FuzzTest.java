@@ -126,7 +126,7 @@ class FuzzTest {
                 Timer.Relay.class,
                 Timer.Fetch.class,
                 Timer.Tick.class,
-                Timer.Ripen.class);
+                Timer.Recheck.class);
         return kinds.get(random.nextInt(kinds.size()));
     }
 }

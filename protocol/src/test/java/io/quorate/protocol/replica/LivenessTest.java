@@ -328,7 +328,7 @@ class LivenessTest {
         for (int i = 0; i < 20; i++) {
             solo.propose(chain.block(chain.root, 5 + i, 1_000 + i), 5 + i, 0);
         }
-        assertThat(solo.armed.stream().filter(Timer.Ripen.class::isInstance)).hasSize(1);
+        assertThat(solo.armed.stream().filter(Timer.Recheck.class::isInstance)).hasSize(1);
         assertThat(solo.cast()).doesNotContain(notarizes(1, 0, late));
     }
 
@@ -340,7 +340,7 @@ class LivenessTest {
         assertThat(solo.cast()).isEmpty();
 
         solo.clock = solo.clock.plus(Duration.ofMillis(100));
-        solo.fire(Timer.Ripen.class);
+        solo.fire(Timer.Recheck.class);
 
         assertThat(solo.cast()).contains(notarizes(1, 0, late));
     }

@@ -9,13 +9,13 @@ import java.util.function.Consumer;
  */
 public interface Adversary {
     /** Called for each message that the replica sends to a node. Only what is passed to {@code out} is sent. */
-    default void onSend(Liar self, int to, Message message, Consumer<Message> out) {
+    default void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(message);
     }
 
     /** Called for each message that arrives; the replica gets it too. */
-    default void onReceive(Liar self, Message message) {}
+    default void onReceive(AdversaryContext self, Message message) {}
 
     /** Called every tenth of a second. */
-    default void onTick(Liar self) {}
+    default void onTick(AdversaryContext self) {}
 }

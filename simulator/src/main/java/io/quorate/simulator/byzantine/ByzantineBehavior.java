@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 /**
  * The behavior of one Byzantine node: a chain of adversaries. Each gets the messages that the one before it lets out.
  */
-public record ByzantineBehavior(Liar self, List<Adversary> characters) {
+public record ByzantineBehavior(AdversaryContext self, List<Adversary> adversaries) {
     /** Called every tenth of a second. */
     public void tick() {
-        characters.forEach(character -> character.onTick(self));
+        adversaries.forEach(adversary -> adversary.onTick(self));
     }
 
     /** Called for each message that arrives. */
     public void received(Message message) {
-        characters.forEach(character -> character.onReceive(self, message));
+        adversaries.forEach(adversary -> adversary.onReceive(self, message));
     }
 
     /** Called for each message that the replica sends, even if nobody is connected. */
-    public void said(Message message) {
-        self.note(message);
+    public void sent(Message message) {
+        self.recordSent(message);
     }
 
     /** Passes a message to a validator through all adversaries, and transmits what comes out. */
@@ -29,10 +29,10 @@ public record ByzantineBehavior(Liar self, List<Adversary> characters) {
     }
 
     private void distort(int stage, int to, Message message, Consumer<Message> transmit) {
-        if (stage == characters.size()) {
+        if (stage == adversaries.size()) {
             transmit.accept(message);
         } else {
-            characters.get(stage).onSend(self, to, message, one -> distort(stage + 1, to, one, transmit));
+            adversaries.get(stage).onSend(self, to, message, one -> distort(stage + 1, to, one, transmit));
         }
     }
 }

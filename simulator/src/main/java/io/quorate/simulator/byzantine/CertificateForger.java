@@ -16,7 +16,7 @@ import java.util.List;
 /** Sends invalid certificates: with random signatures, with its own signature many times, or with too few signers. */
 final class CertificateForger implements Adversary {
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         Round round = self.round();
         View parent = round.view().plus(-1);
         BlockId block = new BlockId(Sha256.hash(new byte[] {(byte) self.self()}));
@@ -26,17 +26,17 @@ final class CertificateForger implements Adversary {
             default -> Subject.finalize(round, parent, block);
         };
         Signature own = self.sign(subject).signature();
-        int lie = self.random().below(3);
+        int variant = self.random().below(3);
         Signers signers = Signers.none(self.nodes());
         List<Signature> signatures = new ArrayList<>();
-        if (lie == 2) {
-            // The signature is valid, but one is no quorum.
+        if (variant == 2) {
+            // The signature is valid, but one is not a quorum.
             signers = signers.with(new ValidatorIndex(self.self()));
             signatures.add(own);
         } else {
             for (int i = 0; i < self.nodes(); i++) {
                 signers = signers.with(new ValidatorIndex(i));
-                signatures.add(lie == 0 ? self.randomSignature() : own);
+                signatures.add(variant == 0 ? self.randomSignature() : own);
             }
         }
         self.sendToAll(new Message.CertificateMessage(new Certificate(subject, signers, signatures)));

@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Accuses honest validators with forged evidence, in messages and transactions: of votes that they never cast, of a
- * certificate that contradicts a real one, of headers that are within the limits, of transactions that are well signed.
+ * certificate that contradicts a real one, of headers that are within the limits, of transactions that are validly signed.
  * Genuine votes and headers are part of it, but prove nothing.
  */
 final class EvidenceForger implements Adversary {
@@ -35,7 +35,7 @@ final class EvidenceForger implements Adversary {
     private long salt;
 
     @Override
-    public void onReceive(Liar self, Message message) {
+    public void onReceive(AdversaryContext self, Message message) {
         if (message.carriedVote().filter(self::isOwn).isPresent()) {
             return;
         }
@@ -49,12 +49,12 @@ final class EvidenceForger implements Adversary {
     }
 
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         proposed.ifPresent(proposal -> voted.flatMap(vote -> forge(self, proposal, vote))
                 .ifPresent(evidence -> accuse(self, proposal, evidence)));
     }
 
-    private void accuse(Liar self, Proposal newest, Evidence evidence) {
+    private void accuse(AdversaryContext self, Proposal newest, Evidence evidence) {
         self.sendToAll(new Message.EvidenceMessage(evidence));
         if (self.random().below(4) == 0) {
             Transaction accusation = self.transaction(
@@ -63,23 +63,25 @@ final class EvidenceForger implements Adversary {
         }
     }
 
-    private Optional<? extends Evidence> forge(Liar self, Proposal proposal, Vote vote) {
+    private Optional<? extends Evidence> forge(AdversaryContext self, Proposal proposal, Vote vote) {
         Block block = proposal.block();
         BlockHeader header = block.header();
-        Subject said = vote.subject();
-        Subject other = said.kind() == VoteKind.FINALIZE
-                ? Subject.nullify(said.round())
-                : Subject.notarize(said.round(), said.parentView(), Forgery.unknownBlock(said.block()));
+        Subject original = vote.subject();
+        Subject other = original.kind() == VoteKind.FINALIZE
+                ? Subject.nullify(original.round())
+                : Subject.notarize(original.round(), original.parentView(), Forgery.unknownBlock(original.block()));
         return switch (self.random().below(VARIANTS)) {
             case 0 ->
-                Evidence.of(inNameOf(vote, said, self.sign(said).signature()), inNameOf(vote, other, own(self, other)));
+                Evidence.of(
+                        inNameOf(vote, original, self.sign(original).signature()),
+                        inNameOf(vote, other, own(self, other)));
             case 1 -> Evidence.of(vote, inNameOf(vote, other, self.randomSignature()));
             case 2 -> Evidence.of(vote, inNameOf(vote, other, own(self, other)));
             case 3 ->
                 isOfProposer(proposal)
                         ? Optional.of(new Evidence.InvalidHeader(proposal.vote(), header))
                         : Optional.empty();
-            case 4 -> certified.flatMap(real -> Evidence.of(real, madeUp(self, real)));
+            case 4 -> certified.flatMap(real -> Evidence.of(real, forgedCertificate(self, real)));
             default ->
                 isOfProposer(proposal) && !block.transactions().isEmpty()
                         ? Optional.of(new Evidence.InvalidTransaction(
@@ -92,11 +94,15 @@ final class EvidenceForger implements Adversary {
     }
 
     /** A certificate that contradicts a real one and names the same signers, but holds only signatures of its own. */
-    private static Certificate madeUp(Liar self, Certificate real) {
-        Subject said = real.subject();
-        Subject other = said.kind() == VoteKind.NULLIFY
-                ? Subject.finalize(said.round(), View.ZERO, Forgery.unknownBlock(said.block()))
-                : new Subject(said.kind(), said.round(), said.parentView(), Forgery.unknownBlock(said.block()));
+    private static Certificate forgedCertificate(AdversaryContext self, Certificate real) {
+        Subject original = real.subject();
+        Subject other = original.kind() == VoteKind.NULLIFY
+                ? Subject.finalize(original.round(), View.ZERO, Forgery.unknownBlock(original.block()))
+                : new Subject(
+                        original.kind(),
+                        original.round(),
+                        original.parentView(),
+                        Forgery.unknownBlock(original.block()));
         return new Certificate(
                 other, real.signers(), Collections.nCopies(real.signers().count(), own(self, other)));
     }
@@ -123,7 +129,7 @@ final class EvidenceForger implements Adversary {
         return new Vote(subject, author.validator(), signature);
     }
 
-    private static Signature own(Liar self, Subject subject) {
+    private static Signature own(AdversaryContext self, Subject subject) {
         return self.sign(subject).signature();
     }
 }

@@ -148,11 +148,12 @@ final class Forgery {
     }
 
     /**
-     * An empty block on an older parent. If the Byzantine validator can execute it, everything but its place in the
+     * An empty block on an older parent. If the Byzantine validator can execute it, everything but its position in the
      * chain is valid.
      */
-    static Block empty(Liar self, Block instead, BlockHeader parent) {
-        Optional<Execution> execution = self.empty(parent, instead.header().proposer());
+    static Block empty(AdversaryContext self, Block instead, BlockHeader parent) {
+        Optional<Execution> execution =
+                self.executeEmpty(parent, instead.header().proposer());
         BlockHeader header = instead.header();
         return Block.of(
                 new BlockHeader(
@@ -180,9 +181,9 @@ final class Forgery {
     }
 
     /** A proposal for another block, with the same round and parent view. */
-    static Message proposal(Liar self, Message.ProposalMessage instead, Block block) {
-        Subject said = instead.proposal().vote().subject();
-        Subject subject = Subject.notarize(said.round(), said.parentView(), block.id());
+    static Message proposal(AdversaryContext self, Message.ProposalMessage instead, Block block) {
+        Subject original = instead.proposal().vote().subject();
+        Subject subject = Subject.notarize(original.round(), original.parentView(), block.id());
         return new Message.ProposalMessage(new Proposal(block, self.sign(subject)), instead.entry());
     }
 

@@ -12,7 +12,7 @@ final class FutureSpammer implements Adversary {
     private static final long[] STEPS = {1, 2, 10, 63, 64, 65, 1_000, 1L << 40};
 
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         for (int i = 0; i < 4; i++) {
             Round here = self.round();
             View view = here.view().plus(STEPS[self.random().below(STEPS.length)]);

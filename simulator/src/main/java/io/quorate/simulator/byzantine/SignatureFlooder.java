@@ -26,7 +26,7 @@ final class SignatureFlooder implements Adversary {
     private long salt;
 
     @Override
-    public void onReceive(Liar self, Message message) {
+    public void onReceive(AdversaryContext self, Message message) {
         // Not those of another flooder, whose distant views would hide the current one.
         if (message instanceof Message.ProposalMessage proposal
                 && proposal.proposal().round().view().number() < DISTANT_VIEW) {
@@ -35,7 +35,7 @@ final class SignatureFlooder implements Adversary {
     }
 
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         List<Transaction> expired = Stream.generate(() -> self.transaction(salt++, BlockTime.EPOCH, new byte[] {6}))
                 .limit(TRANSACTIONS)
                 .toList();

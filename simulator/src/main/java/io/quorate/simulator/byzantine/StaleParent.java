@@ -17,27 +17,27 @@ import java.util.function.Consumer;
  * all views since had been nullified, or the view of the parent's child, which contradicts the header.
  */
 final class StaleParent implements Adversary {
-    private static final int KEPT = 16;
+    private static final int MAX_HEADERS = 16;
 
     private final TreeMap<Round, BlockHeader> seen = new TreeMap<>();
     private Optional<Message.ProposalMessage> latestProposal = Optional.empty();
 
     @Override
-    public void onReceive(Liar self, Message message) {
+    public void onReceive(AdversaryContext self, Message message) {
         if (message instanceof Message.ProposalMessage proposalMessage) {
-            note(proposalMessage.proposal());
+            record(proposalMessage.proposal());
         }
     }
 
-    private void note(Proposal proposal) {
+    private void record(Proposal proposal) {
         seen.put(proposal.round(), proposal.block().header());
-        if (seen.size() > KEPT) {
+        if (seen.size() > MAX_HEADERS) {
             seen.pollFirstEntry();
         }
     }
 
     @Override
-    public void onSend(Liar self, int to, Message message, Consumer<Message> out) {
+    public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.ProposalMessage proposalMessage
                 && self.ownProposal(message).isPresent()) {
             out.accept(stale(self, proposalMessage).orElse(proposalMessage));
@@ -46,26 +46,26 @@ final class StaleParent implements Adversary {
         }
     }
 
-    private Optional<Message.ProposalMessage> stale(Liar self, Message.ProposalMessage proposalMessage) {
-        Subject said = proposalMessage.proposal().vote().subject();
+    private Optional<Message.ProposalMessage> stale(AdversaryContext self, Message.ProposalMessage proposalMessage) {
+        Subject original = proposalMessage.proposal().vote().subject();
         if (latestProposal
-                .filter(last -> last.proposal().round().equals(said.round()))
+                .filter(last -> last.proposal().round().equals(original.round()))
                 .isPresent()) {
             return latestProposal;
         }
         latestProposal = Optional.empty();
-        Round parent = new Round(said.round().epoch(), said.parentView());
+        Round parent = new Round(original.round().epoch(), original.parentView());
         Map.Entry<Round, BlockHeader> grandparent = seen.lowerEntry(parent);
-        if (said.parentView().number() > 0
+        if (original.parentView().number() > 0
                 && grandparent != null
                 && grandparent.getKey().epoch().equals(parent.epoch())) {
             Block block = Forgery.empty(self, proposalMessage.proposal().block(), grandparent.getValue());
             View claimed = self.random().below(2) == 0 ? grandparent.getKey().view() : parent.view();
-            Subject subject = Subject.notarize(said.round(), claimed, block.id());
+            Subject subject = Subject.notarize(original.round(), claimed, block.id());
             latestProposal = Optional.of(
                     new Message.ProposalMessage(new Proposal(block, self.sign(subject)), proposalMessage.entry()));
         }
-        note(proposalMessage.proposal());
+        record(proposalMessage.proposal());
         return latestProposal;
     }
 }

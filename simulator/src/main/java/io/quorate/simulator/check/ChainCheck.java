@@ -26,16 +26,16 @@ final class ChainCheck {
     private final VoteCountCheck voteCountCheck;
     private final Map<TransactionId, Transaction> submitted = new LinkedHashMap<>();
     private final Set<TransactionId> executed = new LinkedHashSet<>();
-    private final Predicate<Transaction> wellSigned;
+    private final Predicate<Transaction> validSignature;
     /** Transactions that nodes create themselves, without a client. */
     private final Predicate<Transaction> createdByNode;
 
     private record Finalized(Block block, List<TransactionResult> receipts) {}
 
-    ChainCheck(Genesis genesis, Predicate<Transaction> wellSigned, Predicate<Transaction> createdByNode) {
+    ChainCheck(Genesis genesis, Predicate<Transaction> validSignature, Predicate<Transaction> createdByNode) {
         this.epochCheck = new EpochCheck(genesis);
         this.voteCountCheck = new VoteCountCheck(genesis.chain());
-        this.wellSigned = wellSigned;
+        this.validSignature = validSignature;
         this.createdByNode = createdByNode;
     }
 
@@ -93,10 +93,11 @@ final class ChainCheck {
         if (!block.header().epoch().equals(epoch)) {
             throw new Violation(
                     Invariant.VALIDITY,
-                    block + " is of epoch " + block.header().epoch() + ", its place in the chain is in epoch " + epoch);
+                    block + " is of epoch " + block.header().epoch() + ", its position in the chain is in epoch "
+                            + epoch);
         }
         if (!block.bodyMatchesHeader()) {
-            throw new Violation(Invariant.VALIDITY, "the body of " + block + " is not what its header says");
+            throw new Violation(Invariant.VALIDITY, "the body of " + block + " does not match its header");
         }
         for (Transaction transaction : block.transactions()) {
             boolean known = Optional.ofNullable(submitted.get(transaction.id()))
@@ -104,13 +105,13 @@ final class ChainCheck {
                             .isPresent()
                     || createdByNode.test(transaction);
             if (!known
-                    || !wellSigned.test(transaction)
+                    || !validSignature.test(transaction)
                     || block.header().time().isAfter(transaction.expiry())
                     || !executed.add(transaction.id())) {
                 throw new Violation(
                         Invariant.VALIDITY,
                         transaction + " in " + block
-                                + " was not submitted, is badly signed, has expired or is final before");
+                                + " was not submitted, has an invalid signature, has expired or was finalized before");
             }
         }
         chain.add(new Finalized(block, results));

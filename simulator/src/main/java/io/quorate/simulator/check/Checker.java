@@ -68,7 +68,7 @@ public final class Checker {
 
         private Round entered = Round.GENESIS;
         /** The height up to which the node reported blocks to its clients since it started. */
-        private Height told = Height.ZERO;
+        private Height reported = Height.ZERO;
         /** The highest height that the node reported before its latest start. */
         private Height reportedBefore = Height.ZERO;
     }
@@ -84,9 +84,9 @@ public final class Checker {
             Genesis genesis,
             int nodes,
             IntPredicate honest,
-            Predicate<Transaction> wellSigned,
+            Predicate<Transaction> validSignature,
             Predicate<Transaction> createdByNode) {
-        this.chain = new ChainCheck(genesis, wellSigned, createdByNode);
+        this.chain = new ChainCheck(genesis, validSignature, createdByNode);
         this.honest = honest;
         this.proposalCheck = new ProposalCheck(honest);
         for (int i = 0; i < nodes; i++) {
@@ -100,7 +100,7 @@ public final class Checker {
      * <p>With too many Byzantine validators, certificates can contradict each other, and nodes can finalize different
      * blocks. A node that learns of a finalization against its own stops. After a fork, blocks no longer follow each
      * other in one chain. Epochs of the same number may have different validator sets, so that a round may have two
-     * leaders, and honest nodes may charge each other with faults.
+     * leaders, and honest nodes may penalize each other.
      *
      * <p>All other invariants depend on one node or on signatures alone. They hold with any number of Byzantine
      * validators: no honest node contradicts itself, is proven guilty or punished, sends a vote that is not durable,
@@ -144,12 +144,12 @@ public final class Checker {
     }
 
     /**
-     * A node begins to sign although its journal lacks a vote that it had sent. {@code told} says whether other nodes
+     * A node begins to sign although its journal lacks a vote that it had sent. {@code reported} says whether other nodes
      * had to report that vote to it.
      */
-    public void forgot(int node, Subject subject, boolean told) {
+    public void forgot(int node, Subject subject, boolean reported) {
         // consensus.md, Before the first vote of a process
-        if (told) {
+        if (reported) {
             throw new Violation(
                     Invariant.HONEST_SIGNING,
                     "node " + node + " signs again without knowing its " + subject
@@ -163,29 +163,30 @@ public final class Checker {
     }
 
     /** A node sent a vote of its own. {@code lacking} describes what is missing on its disk for that vote. */
-    public void sentOn(int node, Subject subject, Optional<String> lacking) {
+    public void checkPrerequisites(int node, Subject subject, Optional<String> lacking) {
         lacking.ifPresent(what -> {
             throw new Violation(
-                    Invariant.RESTS_ON_DURABLE, "node " + node + " sent " + subject + ", and its disk lacks " + what);
+                    Invariant.DURABLE_PREREQUISITES,
+                    "node " + node + " sent " + subject + ", and its disk lacks " + what);
         });
     }
 
     /** Reports a message that a node had to send again and did not, if there is one. */
-    public void unsaid(int node, Optional<String> unsaid) {
-        unsaid.ifPresent(what -> {
-            throw new Violation(Invariant.SAID_AGAIN, "node " + node + " does not say " + what + " again");
+    public void checkResent(int node, Optional<String> missing) {
+        missing.ifPresent(what -> {
+            throw new Violation(Invariant.RETRANSMISSION, "node " + node + " did not resend " + what);
         });
     }
 
     /**
-     * A node sent a new nullify vote after the network healed. {@code peaceful} says whether all nodes are honest and
+     * A node sent a new nullify vote after the network healed. {@code faultFree} says whether all nodes are honest and
      * the network is fast. Then no view is given up, except that of a leader that has just come back.
      */
-    public void gaveUp(int node, Subject nullify, boolean peaceful) {
-        if (peaceful && !wasLeaderSilent(nullify.round())) {
+    public void nullified(int node, Subject nullify, boolean faultFree) {
+        if (faultFree && !wasLeaderSilent(nullify.round())) {
             throw new Violation(
-                    Invariant.PACE,
-                    "node " + node + " sent " + nullify + " though nobody lies and the network is quick");
+                    Invariant.NO_SPURIOUS_TIMEOUT,
+                    "node " + node + " sent " + nullify + " though all nodes are honest and the network is fast");
         }
     }
 
@@ -242,7 +243,7 @@ public final class Checker {
     public void entered(int node, Round round) {
         if (!round.isAfter(nodes.get(node).entered)) {
             throw new Violation(
-                    Invariant.MONOTONE,
+                    Invariant.MONOTONICITY,
                     "node " + node + " entered round " + round + " after round " + nodes.get(node).entered);
         }
         nodes.get(node).entered = round;
@@ -250,28 +251,28 @@ public final class Checker {
     }
 
     /** Whether a node must accept and keep a vote of this round if it arrives now. */
-    public boolean mustHear(int node, Round round) {
-        return nodes.get(node).observed.mustHear(round);
+    public boolean mustAccept(int node, Round round) {
+        return nodes.get(node).observed.mustAccept(round);
     }
 
     /**
      * Whether a node must accept a proposal of this round if it arrives now: it is in that epoch, and the proposer
      * leads the round.
      */
-    public boolean mustHear(int node, Round round, int proposer) {
+    public boolean mustAccept(int node, Round round, int proposer) {
         return nodes.get(node).observed.isIn(round.epoch())
-                && mustHear(node, round)
+                && mustAccept(node, round)
                 && proposalCheck.isLedBy(round, proposer);
     }
 
     /** Whether a node has received this vote. */
-    public boolean hasHeard(int node, Subject subject, ValidatorIndex validator) {
+    public boolean hasReceived(int node, Subject subject, ValidatorIndex validator) {
         return nodes.get(node).observed.holds(subject, validator);
     }
 
     /** A node received a vote of a Byzantine validator, in a step that has ended. */
-    public void heard(int node, Subject subject, ValidatorIndex validator) {
-        nodes.get(node).observed.heard(subject, validator);
+    public void received(int node, Subject subject, ValidatorIndex validator) {
+        nodes.get(node).observed.received(subject, validator);
     }
 
     /** A node ended a step: equivocations of rounds that it has entered are proven from now on. */
@@ -282,7 +283,7 @@ public final class Checker {
     }
 
     /** Checks that a certificate has a quorum, by the powers of its epoch's set. */
-    public void weigh(int node, Certificate certificate, ValidatorSet set) {
+    public void checkQuorum(int node, Certificate certificate, ValidatorSet set) {
         // consensus.md, Powers and quorums: computed here, not by the code under test
         BigInteger power = BigInteger.ZERO;
         BigInteger total = BigInteger.ZERO;
@@ -333,11 +334,12 @@ public final class Checker {
 
     /** A node reported a finalized block to its clients. */
     public void finalized(int node, Block block, List<TransactionResult> results) {
-        Height told = nodes.get(node).told;
-        if (!block.height().equals(told.next())) {
-            throw new Violation(Invariant.MONOTONE, "node " + node + " finalized " + block + " after height " + told);
+        Height reported = nodes.get(node).reported;
+        if (!block.height().equals(reported.next())) {
+            throw new Violation(
+                    Invariant.MONOTONICITY, "node " + node + " finalized " + block + " after height " + reported);
         }
-        nodes.get(node).told = block.height();
+        nodes.get(node).reported = block.height();
         chain.finalized(node, block, results, agreementLost);
     }
 
@@ -347,13 +349,13 @@ public final class Checker {
     }
 
     /** The height up to which a node has reported blocks to its clients. */
-    public Height told(int node) {
-        return nodes.get(node).told;
+    public Height reported(int node) {
+        return nodes.get(node).reported;
     }
 
     /** A node's disk was replaced by an older copy, made when the node had reported blocks up to this height. */
-    public void isBackAt(int node, Height height) {
-        nodes.get(node).told = height;
+    public void rolledBack(int node, Height height) {
+        nodes.get(node).reported = height;
         nodes.get(node).reportedBefore = height;
     }
 
@@ -368,15 +370,15 @@ public final class Checker {
      */
     public void restarting(int node, Height height) {
         NodeRecord known = nodes.get(node);
-        known.reportedBefore = known.told.isAfter(known.reportedBefore) ? known.told : known.reportedBefore;
-        known.told = height;
+        known.reportedBefore = known.reported.isAfter(known.reportedBefore) ? known.reported : known.reportedBefore;
+        known.reported = height;
         known.entered = Round.GENESIS;
         known.observed.restart();
     }
 
     /** A step of a node was interrupted while it reported finalized blocks; the node is at this height. */
     public void resumed(int node, Height height) {
-        nodes.get(node).told = height;
+        nodes.get(node).reported = height;
     }
 
     /** A node has started and is at this height. */
@@ -384,7 +386,8 @@ public final class Checker {
         if (nodes.get(node).reportedBefore.isAfter(height)) {
             throw new Violation(
                     Invariant.DURABILITY,
-                    "node " + node + " told of height " + nodes.get(node).reportedBefore + " and is back at " + height);
+                    "node " + node + " reported height " + nodes.get(node).reportedBefore + " and is back at "
+                            + height);
         }
     }
 
@@ -396,8 +399,8 @@ public final class Checker {
         }
     }
 
-    /** An honest node charged a peer with a fault. */
-    public void charged(int by, int node, String with) {
+    /** An honest node penalized a peer for a fault. */
+    public void penalized(int by, int node, String with) {
         if (!agreementLost) {
             accused(by, node, with);
         }
@@ -435,19 +438,20 @@ public final class Checker {
     }
 
     /**
-     * A node added evidence to its pool. {@code untold} is a peer to which it did not send that evidence, if there is
+     * A node added evidence to its pool. {@code skipped} is a peer to which it did not send that evidence, if there is
      * one.
      */
-    public void untold(int node, Offence offence, Optional<Integer> untold) {
-        untold.ifPresent(peer -> {
+    public void checkGossiped(int node, Offence offence, Optional<Integer> skipped) {
+        skipped.ifPresent(peer -> {
             throw new Violation(
-                    Invariant.EVIDENCE_SPREADS, "node " + node + " does not tell node " + peer + " of " + offence);
+                    Invariant.EVIDENCE_SPREADS,
+                    "node " + node + " did not send node " + peer + " the evidence of " + offence);
         });
     }
 
     /** Checks the sizes of a node's collections after a step. */
     public void bounded(int node, ReplicaSnapshot snapshot, List<SigningJournal.Entry> live, MempoolConfig mempool) {
-        ReplicaBounds.broken(ReplicaBounds.Held.of(snapshot, live), mempool).ifPresent(what -> {
+        ReplicaBounds.violation(ReplicaBounds.Held.of(snapshot, live), mempool).ifPresent(what -> {
             throw new Violation(Invariant.BOUNDED, "node " + node + ": " + what);
         });
     }

@@ -7,17 +7,17 @@ public enum Invariant {
     /** No view has both a finalization and a nullification, or notarizations of two blocks. */
     EXCLUSION("certificates of one view contradict each other", true),
     /** The signers of each certificate have two thirds of the power. */
-    QUORUM("a certificate has no quorum of power behind it", true),
+    QUORUM("a certificate lacks a quorum", true),
     /** Each finalized transaction was submitted, is valid, and is executed once. */
-    VALIDITY("something is final that must not be", true),
+    VALIDITY("an invalid block or transaction was finalized", true),
     /** No honest validator signs two votes that contradict each other by the evidence table. */
     HONEST_SIGNING("an honest validator contradicts itself", true),
     /** A vote is sent only once it is durable. */
-    PERSIST_BEFORE_SEND("a vote left before it was durable", true),
+    PERSIST_BEFORE_SEND("a vote was sent before it was durable", true),
     /** A vote is sent only once the certificates and blocks that justify it are durable. */
-    RESTS_ON_DURABLE("a vote left that rests on something that is not durable", true),
+    DURABLE_PREREQUISITES("a vote was sent before its prerequisites were durable", true),
     /** Finalized and acknowledged data survives crashes. */
-    DURABILITY("something final was lost", true),
+    DURABILITY("finalized data was lost", true),
     /** All nodes have the same state at the same height. */
     EQUAL_STATES("equal heights have different states", true),
     /** Every execution of a block on one state has the same result. */
@@ -29,7 +29,7 @@ public enum Invariant {
     /**
      * After a fork, evidence names validators with a third of the power, unless Byzantine validators have two thirds.
      */
-    ACCOUNTABLE("a fork was made, and less than a third of the power is named for it", true),
+    ACCOUNTABLE("the evidence of a fork implicates less than a third of the power", true),
     /** Each proven fault is punished once. */
     PUNISHED_ONCE("a fault is punished twice", true),
     /** Evidence that one honest validator holds reaches all others. */
@@ -37,27 +37,27 @@ public enum Invariant {
     /** Each proven fault is punished. */
     PUNISHED("a proven fault is not punished", false),
     /** Views and heights only increase. */
-    MONOTONE("a node went backwards", true),
+    MONOTONICITY("a node's round or height decreased", true),
     /** No collection of a replica exceeds its limit. */
     BOUNDED("a collection grew beyond its bound", true),
     /** A node checks no signatures of expired transactions, and of few proposals in a round. */
     CHEAP_CHECKS_FIRST("a node verified transactions that it cannot use", true),
     /** The operations on the key-value store are linearizable. */
-    LINEARIZABLE("the key-value history has no order", true),
+    LINEARIZABLE("the key-value history is not linearizable", true),
     /** Each vote counts once, and a decision is final. */
-    DECISIONS("a decision counts what it must not", true),
+    DECISIONS("a decision counted an invalid vote", true),
     /** Proposals of honest leaders are valid. */
     HONEST_PROPOSAL("an honest proposal is found invalid", true),
     /** An honest replica never stops with an error. */
     RUNNING("an honest replica stopped", true),
     /** A node sends its votes again after a restart, and its latest finalization again during a standstill. */
-    SAID_AGAIN("what must be said again was not", false),
+    RETRANSMISSION("a required retransmission is missing", false),
     /** On a healthy network all nodes enter a view soon after the first one. */
-    SPREAD("what one node knows the others learn too late", false),
+    PROPAGATION("certificates or blocks propagate too slowly", false),
     /** On a healthy network of honest nodes no view is skipped while its leader is up. */
-    PACE("a view is given up without need", false),
+    NO_SPURIOUS_TIMEOUT("a view was nullified on a healthy network", false),
     /** After the network heals, new blocks become final. */
-    LIVENESS("finality does not go on after the network healed", false);
+    LIVENESS("finality does not resume after the network healed", false);
 
     private final String text;
     private final boolean safety;

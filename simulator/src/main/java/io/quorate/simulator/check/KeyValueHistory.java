@@ -19,22 +19,22 @@ import java.util.TreeMap;
  */
 public final class KeyValueHistory {
     /** Maximum number of operations on one key: a set of operations is stored in 64 bits. */
-    public static final int MOST = 60;
+    public static final int MAX_CALLS_PER_KEY = 60;
 
     private static final long UNANSWERED = Long.MAX_VALUE;
 
     private final Map<String, List<Call>> calls = new LinkedHashMap<>();
 
     /** A requested operation. */
-    public sealed interface Question {
+    public sealed interface Request {
         /** Sets a value if the current value is as expected. */
-        record Put(String value, Expected expected) implements Question {}
+        record Put(String value, Expected expected) implements Request {}
 
         /** Deletes the value. */
-        record Delete() implements Question {}
+        record Delete() implements Request {}
 
         /** A read that returned this value, or none. */
-        record Saw(Optional<String> value) implements Question {}
+        record Read(Optional<String> value) implements Request {}
     }
 
     /** The current value that a put expects. */
@@ -50,7 +50,7 @@ public final class KeyValueHistory {
     }
 
     /** The response to an operation. */
-    public enum Told {
+    public enum Response {
         /** Done; there was no value before. */
         CREATED,
         /** Done; there was a value before. */
@@ -58,24 +58,24 @@ public final class KeyValueHistory {
         /** Refused: the current value was not the expected one. */
         MISMATCH,
         /** Refused: there was no value to delete. */
-        NOTHING_THERE
+        NOT_FOUND
     }
 
     /** A request with its response, once there is one. */
     public static final class Call {
-        private final Question question;
-        private final long asked;
+        private final Request request;
+        private final long invokedAt;
         private long answered = UNANSWERED;
-        private Optional<Told> told = Optional.empty();
+        private Optional<Response> response = Optional.empty();
 
-        private Call(Question question, long asked) {
-            this.question = question;
-            this.asked = asked;
+        private Call(Request request, long invokedAt) {
+            this.request = request;
+            this.invokedAt = invokedAt;
         }
 
         /** Records the response and its time. */
-        public void answer(Told answer, long now) {
-            told = Optional.of(answer);
+        public void answer(Response answer, long now) {
+            response = Optional.of(answer);
             answered = now;
         }
     }
@@ -86,27 +86,29 @@ public final class KeyValueHistory {
     }
 
     /** Records a request and its time. */
-    public Call ask(String key, Question question, long now) {
-        Call call = new Call(question, now);
+    public Call invoke(String key, Request request, long now) {
+        Call call = new Call(request, now);
         calls.computeIfAbsent(key, unknown -> new ArrayList<>()).add(call);
         return call;
     }
 
     /** The keys that have not reached the maximum number of operations. */
     public List<String> open() {
-        return calls.keySet().stream().filter(key -> count(key) < MOST).toList();
+        return calls.keySet().stream()
+                .filter(key -> count(key) < MAX_CALLS_PER_KEY)
+                .toList();
     }
 
     /** Records a read that took effect at some time between two times. */
-    public void saw(String key, Optional<String> value, long from, long until) {
-        ask(key, new Question.Saw(value), from).answer(Told.DONE, until);
+    public void recordRead(String key, Optional<String> value, long from, long until) {
+        invoke(key, new Request.Read(value), from).answer(Response.DONE, until);
     }
 
     /** Number of responses. */
     public long answers() {
         return calls.values().stream()
                 .flatMap(List::stream)
-                .filter(call -> call.told.isPresent())
+                .filter(call -> call.response.isPresent())
                 .count();
     }
 
@@ -117,20 +119,19 @@ public final class KeyValueHistory {
      */
     public void check() {
         calls.forEach((key, of) -> {
-            if (!hasOrder(of)) {
+            if (!isLinearizable(of)) {
                 throw new Violation(
-                        Invariant.LINEARIZABLE,
-                        "the answers on key " + key + " fit no order of " + of.size() + " calls");
+                        Invariant.LINEARIZABLE, "the " + of.size() + " calls on key " + key + " are not linearizable");
             }
         });
     }
 
     private record Seen(long done, Optional<String> value) {}
 
-    private static boolean hasOrder(List<Call> calls) {
+    private static boolean isLinearizable(List<Call> calls) {
         long answered = 0;
         for (int i = 0; i < calls.size(); i++) {
-            answered |= calls.get(i).told.isPresent() ? 1L << i : 0;
+            answered |= calls.get(i).response.isPresent() ? 1L << i : 0;
         }
         return search(calls, answered, 0, Optional.empty(), new LinkedHashSet<>());
     }
@@ -148,10 +149,10 @@ public final class KeyValueHistory {
         TreeMap<Integer, Optional<String>> next = new TreeMap<>();
         for (int i = 0; i < calls.size(); i++) {
             Call call = calls.get(i);
-            if ((done & 1L << i) == 0 && call.asked <= earliestAnswer && !(call.question instanceof Question.Saw)) {
-                Told told = answer(call.question, value);
-                if (call.told.isEmpty() || call.told.get() == told) {
-                    next.put(i, after(call.question, told, value));
+            if ((done & 1L << i) == 0 && call.invokedAt <= earliestAnswer && !(call.request instanceof Request.Read)) {
+                Response response = answer(call.request, value);
+                if (call.response.isEmpty() || call.response.get() == response) {
+                    next.put(i, after(call.request, response, value));
                 }
             }
         }
@@ -186,9 +187,9 @@ public final class KeyValueHistory {
             for (int i = 0; i < calls.size(); i++) {
                 Call call = calls.get(i);
                 if ((done & 1L << i) == 0
-                        && call.asked <= earliestAnswer
-                        && call.question instanceof Question.Saw saw
-                        && saw.value().equals(value)) {
+                        && call.invokedAt <= earliestAnswer
+                        && call.request instanceof Request.Read read
+                        && read.value().equals(value)) {
                     done |= 1L << i;
                     more = true;
                 }
@@ -197,23 +198,23 @@ public final class KeyValueHistory {
         return done;
     }
 
-    private static Told answer(Question question, Optional<String> value) {
-        if (question instanceof Question.Put put) {
+    private static Response answer(Request request, Optional<String> value) {
+        if (request instanceof Request.Put put) {
             boolean fits = put.expected() instanceof Expected.Value expected
                     ? value.equals(Optional.of(expected.value()))
                     : put.expected() instanceof Expected.Anything || value.isEmpty();
             if (!fits) {
-                return Told.MISMATCH;
+                return Response.MISMATCH;
             }
-            return value.isEmpty() ? Told.CREATED : Told.DONE;
+            return value.isEmpty() ? Response.CREATED : Response.DONE;
         }
-        return value.isEmpty() ? Told.NOTHING_THERE : Told.DONE;
+        return value.isEmpty() ? Response.NOT_FOUND : Response.DONE;
     }
 
-    private static Optional<String> after(Question question, Told told, Optional<String> value) {
-        if (told == Told.MISMATCH || told == Told.NOTHING_THERE) {
+    private static Optional<String> after(Request request, Response response, Optional<String> value) {
+        if (response == Response.MISMATCH || response == Response.NOT_FOUND) {
             return value;
         }
-        return question instanceof Question.Put put ? Optional.of(put.value()) : Optional.empty();
+        return request instanceof Request.Put put ? Optional.of(put.value()) : Optional.empty();
     }
 }

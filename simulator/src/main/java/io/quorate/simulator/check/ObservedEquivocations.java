@@ -27,7 +27,7 @@ final class ObservedEquivocations {
 
     private final TreeMap<Round, Map<ValidatorIndex, List<Subject>>> held = new TreeMap<>();
     /**
-     * Offences in rounds that the node has not entered. validators.md: nodes pool evidence of future rounds for nobody.
+     * Offences in rounds that the node has not entered. validators.md: evidence of future rounds is never pooled.
      */
     private final Map<Offence, Round> ahead = new LinkedHashMap<>();
 
@@ -52,7 +52,7 @@ final class ObservedEquivocations {
     }
 
     /** Whether the node must accept a vote of this round if it arrives now. */
-    boolean mustHear(Round round) {
+    boolean mustAccept(Round round) {
         View latest = entered.get(round.epoch());
         return latest != null && Math.abs(round.view().number() - latest.number()) < ConsensusConfig.WINDOW;
     }
@@ -67,7 +67,7 @@ final class ObservedEquivocations {
     }
 
     /** Records a vote that the node received; returns the earlier votes that it contradicts. */
-    List<Subject> heard(Subject subject, ValidatorIndex validator) {
+    List<Subject> received(Subject subject, ValidatorIndex validator) {
         List<Subject> before = of(subject.round(), validator);
         List<Subject> contradicted =
                 before.stream().filter(other -> contradict(other, subject)).toList();

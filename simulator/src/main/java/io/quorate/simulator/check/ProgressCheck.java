@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * microseconds.
  */
 public final class ProgressCheck {
-    private static final int ROUNDS = 64;
+    private static final int MAX_ROUNDS = 64;
 
     private final long boundMicros;
     private final long finalMicros;
@@ -52,7 +52,7 @@ public final class ProgressCheck {
         check(node, height, now);
         heights.set(node, height);
         firstFinal.putIfAbsent(height, now);
-        if (firstFinal.size() > ROUNDS) {
+        if (firstFinal.size() > MAX_ROUNDS) {
             firstFinal.pollFirstEntry();
         }
     }
@@ -65,7 +65,7 @@ public final class ProgressCheck {
                 firstFinal.subMap(heights.get(node), false, upTo, true).entrySet()) {
             if (now - entry.getValue() > finalMicros) {
                 throw new Violation(
-                        Invariant.SPREAD,
+                        Invariant.PROPAGATION,
                         "a node is at height " + heights.get(node) + ", " + (now - entry.getValue()) / 1_000
                                 + " ms after another was at " + entry.getKey());
             }
@@ -80,7 +80,7 @@ public final class ProgressCheck {
         check(node, round, now);
         reached.set(node, round);
         first.putIfAbsent(round, now);
-        if (first.size() > ROUNDS) {
+        if (first.size() > MAX_ROUNDS) {
             first.pollFirstEntry();
         }
     }
@@ -110,7 +110,7 @@ public final class ProgressCheck {
             long since = Math.max(entry.getValue(), arrived.get(node).getValue());
             if (now - since > boundMicros) {
                 throw new Violation(
-                        Invariant.SPREAD,
+                        Invariant.PROPAGATION,
                         "a node is in round " + reached.get(node) + ", " + (now - since) / 1_000
                                 + " ms after another entered round " + round);
             }

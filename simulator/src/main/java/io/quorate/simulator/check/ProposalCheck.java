@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
  * leader and verdict are matched when both are known.
  */
 final class ProposalCheck {
-    private static final int ROUNDS = 8_192;
+    private static final int MAX_ROUNDS = 8_192;
 
     private final IntPredicate honest;
     private final TreeMap<Round, Integer> leaders = new TreeMap<>();
@@ -24,7 +24,7 @@ final class ProposalCheck {
         if (leaders.put(round, leader) == null) {
             check(round);
         }
-        if (leaders.size() > ROUNDS) {
+        if (leaders.size() > MAX_ROUNDS) {
             leaders.pollFirstEntry();
         }
     }
@@ -42,7 +42,7 @@ final class ProposalCheck {
     void invalid(Round round, String what) {
         invalid.put(round, what);
         check(round);
-        if (invalid.size() > ROUNDS) {
+        if (invalid.size() > MAX_ROUNDS) {
             invalid.pollFirstEntry();
         }
     }

@@ -23,10 +23,10 @@ import java.util.TreeMap;
 /** Checks the sizes of a replica's collections, as far as they are visible from outside. */
 final class ReplicaBounds {
     /** consensus.md, Windows: two different subjects for each validator, round and kind. */
-    private static final int SUBJECTS_EACH = 2;
+    private static final int MAX_SUBJECTS_PER_KIND = 2;
 
     /** Maximum number of blocks that are not final. */
-    private static final int BLOCKS = 1_024;
+    private static final int MAX_BLOCKS = 1_024;
 
     private ReplicaBounds() {}
 
@@ -52,12 +52,12 @@ final class ReplicaBounds {
     }
 
     /** Describes a collection that exceeds its limit, if there is one. */
-    static Optional<String> broken(Held held, MempoolConfig mempool) {
+    static Optional<String> violation(Held held, MempoolConfig mempool) {
         if (held.pendingTransactions() > mempool.transactions() || held.pendingBytes() > mempool.bytes()) {
             return Optional.of(
                     held.pendingTransactions() + " transactions of " + held.pendingBytes() + " bytes are pending");
         }
-        if (held.blocks() > BLOCKS) {
+        if (held.blocks() > MAX_BLOCKS) {
             return Optional.of(held.blocks() + " blocks are held that are not final");
         }
         return evidence(held.evidence())
@@ -77,7 +77,7 @@ final class ReplicaBounds {
                 Author author =
                         new Author(evidence.round().epoch(), evidence.accused().get(0));
                 if (invalid.merge(author, 1, Integer::sum) > EvidencePool.QUOTA) {
-                    return Optional.of("more than a share of invalid proposals is pooled of validator "
+                    return Optional.of("the pool exceeds its quota of invalid proposals for validator "
                             + author.validator() + " in epoch "
                             + evidence.round().epoch());
                 }
@@ -98,9 +98,9 @@ final class ReplicaBounds {
             for (int i = holding.voters().nextAfter(-1);
                     i >= 0;
                     i = holding.voters().nextAfter(i)) {
-                if (of.merge(i, 1, Integer::sum) > SUBJECTS_EACH) {
-                    return Optional.of("of validator " + i + " more than " + SUBJECTS_EACH + " votes of a kind in view "
-                            + view.view() + " are held");
+                if (of.merge(i, 1, Integer::sum) > MAX_SUBJECTS_PER_KIND) {
+                    return Optional.of("of validator " + i + " more than " + MAX_SUBJECTS_PER_KIND
+                            + " votes of a kind in view " + view.view() + " are held");
                 }
             }
         }

@@ -71,7 +71,7 @@ final class VoteCountCheck {
             requireOwner(commit.instanceId(), sender);
             require(
                     decision(commit.decision()).commitments.put(commit.instanceId(), commit.commitment()) == null,
-                    commit.instanceId() + " commits itself twice on " + commit.decision());
+                    commit.instanceId() + " commits twice on " + commit.decision());
         } else if (operation instanceof QuorumOperation.RevealBallot reveal) {
             Hash commitment =
                     Commitment.of(chain, reveal.decision(), reveal.instanceId(), reveal.value(), reveal.nonce());
@@ -79,7 +79,8 @@ final class VoteCountCheck {
                     Optional.of(commitment)
                             .equals(Optional.ofNullable(
                                     decision(reveal.decision()).commitments.get(reveal.instanceId()))),
-                    reveal.instanceId() + " reveals on " + reveal.decision() + " what it did not commit itself to");
+                    reveal.instanceId() + " reveals on " + reveal.decision()
+                            + " a value that does not match its commitment");
             count(sender, reveal.instanceId(), reveal.value(), (QuorumResult.Voted) result);
         } else if (operation instanceof QuorumOperation.CastVote cast) {
             count(sender, cast.instanceId(), cast.value(), (QuorumResult.Voted) result);
@@ -89,15 +90,17 @@ final class VoteCountCheck {
     private void count(PublicKey sender, String instance, String value, QuorumResult.Voted result) {
         requireOwner(instance, sender);
         Decision decision = decision(result.decision());
-        require(decision.decided.isEmpty(), "a vote on " + result.decision() + " counts, which is decided");
+        require(decision.decided.isEmpty(), "a vote on " + result.decision() + " was counted after the decision");
         require(
                 decision.votes.put(instance, value) == null,
                 instance + " votes twice on " + result.decision() + ", and both count");
         require(
                 decision.votes.size() == result.voteCount(),
-                decision.votes.size() + " votes on " + result.decision() + " are told as " + result.voteCount());
+                decision.votes.size() + " votes on " + result.decision() + " are reported as " + result.voteCount());
         result.finalDecision().ifPresent(decided -> {
-            require(decision.votes.containsValue(decided), result.decision() + " is decided as nobody voted");
+            require(
+                    decision.votes.containsValue(decided),
+                    result.decision() + " is decided for a value that nobody voted for");
             decision.decided.add(decided);
         });
     }

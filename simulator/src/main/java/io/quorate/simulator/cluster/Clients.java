@@ -41,7 +41,7 @@ final class Clients {
     private static final int MAX_RECENT = 64;
     private static final int VOTERS = 6;
     /** All nodes have started and are connected by then. */
-    private static final long LESSON_STARTS_MICROS = 50_000;
+    private static final long DEMO_START_MICROS = 50_000;
 
     /** Time until a client retries after a node's mempool was full. */
     private static final long RETRY_MICROS = 100_000;
@@ -98,7 +98,7 @@ final class Clients {
             }
             scheduleNext();
             storeClients.forEach(StoreClient::start);
-            if (scenario.clientLoad().everything()) {
+            if (scenario.clientLoad().allOperations()) {
                 votingClients.start();
                 storeReader.start();
                 world.operators().start();
@@ -192,11 +192,11 @@ final class Clients {
     List<TransactionId> submitMarkers(List<SimulatedNode> machines) {
         List<TransactionId> given = new ArrayList<>();
         for (SimulatedNode node : machines) {
-            Transaction mark = transaction(valueSender, put("mark", Integer.toString(node.number())));
-            markers.put(mark.id(), mark);
-            markerOfNode.put(node.number(), mark);
-            given.add(mark.id());
-            submit(mark, node);
+            Transaction marker = transaction(valueSender, put("mark", Integer.toString(node.number())));
+            markers.put(marker.id(), marker);
+            markerOfNode.put(node.number(), marker);
+            given.add(marker.id());
+            submit(marker, node);
         }
         return given;
     }
@@ -261,12 +261,12 @@ final class Clients {
     // ---- events of nodes
 
     void entered(SimulatedNode node, Round round, int leader) {
-        if (scenario.clientLoad().lesson() && leader == node.validator() && round.isAfter(latestLeaderRound)) {
+        if (scenario.clientLoad().demo() && leader == node.validator() && round.isAfter(latestLeaderRound)) {
             latestLeaderRound = round;
             String value = Long.toString(scenario.seed() + sentValues);
             sentValues++;
             Transaction transaction = transaction(valueSender, put("round " + sentValues, value));
-            world.queue().at(LESSON_STARTS_MICROS, () -> submit(transaction, node));
+            world.queue().at(DEMO_START_MICROS, () -> submit(transaction, node));
         }
     }
 
@@ -281,8 +281,8 @@ final class Clients {
     /** A node that stops forgets its mempool, so its client submits the marker again. */
     void resubmitMarker(SimulatedNode node) {
         Optional.ofNullable(markerOfNode.get(node.number()))
-                .filter(mark -> !world.checker().isFinal(mark.id()))
-                .ifPresent(mark -> retry(mark, node));
+                .filter(marker -> !world.checker().isFinal(marker.id()))
+                .ifPresent(marker -> retry(marker, node));
     }
 
     void answered(SimulatedNode node, TransactionId transaction, Optional<Application.Refusal> refusal) {

@@ -44,7 +44,7 @@ final class Clock {
     }
 
     /** Real duration of a timer that this clock measures, in microseconds. */
-    long takes(Duration delay) {
+    long realMicros(Duration delay) {
         return times(delay.toNanos() / 1_000, MILLION, MILLION + perMillion);
     }
 

@@ -106,7 +106,7 @@ final class Connections implements Network {
     }
 
     private void check(Message message) {
-        node.byzantineBehavior().ifPresent(byzantineBehavior -> byzantineBehavior.said(message));
+        node.byzantineBehavior().ifPresent(byzantineBehavior -> byzantineBehavior.sent(message));
         if (node.isHonest()) {
             resendCheck.sent(message, world.queue().now());
             message.carriedVote().filter(node::isOwn).ifPresent(this::check);
@@ -117,28 +117,28 @@ final class Connections implements Network {
         int validator = node.validator();
         // consensus.md, Repeat: a node may still repeat the nullify vote of a view that it gave up before the last
         // phase
-        boolean givesUp = vote.subject().kind() == VoteKind.NULLIFY
+        boolean nullifies = vote.subject().kind() == VoteKind.NULLIFY
                 && world.progressCheck().isPresent()
                 && !world.checker().hasSent(validator, vote.subject());
         boolean old = lostVotes.isOlderThanDisk(vote.subject());
         boolean durable = node.journal().isDurable(vote.subject())
                 || (old && votePrerequisites.isDecided(vote.subject().round()));
         world.checker().sent(validator, vote.subject(), durable);
-        if (givesUp) {
-            world.checker().gaveUp(validator, vote.subject(), world.isPeaceful());
+        if (nullifies) {
+            world.checker().nullified(validator, vote.subject(), world.isFaultFree());
         }
         if (!old) {
-            world.checker().sentOn(validator, vote.subject(), votePrerequisites.lacking(vote.subject()));
+            world.checker().checkPrerequisites(validator, vote.subject(), votePrerequisites.lacking(vote.subject()));
         }
     }
 
     @Override
     public void penalize(PeerId peer, PeerFault peerFault, String reason) {
         SimulatedNode other = world.machine(peer);
-        world.statistics().charged();
-        world.report(observer -> observer.charged(world.queue().now(), node.number(), other.number(), peerFault));
+        world.statistics().penalized();
+        world.report(observer -> observer.penalized(world.queue().now(), node.number(), other.number(), peerFault));
         if (node.isHonest()) {
-            world.checker().charged(node.validator(), other.validator(), peerFault + ": " + reason);
+            world.checker().penalized(node.validator(), other.validator(), peerFault + ": " + reason);
         }
     }
 }

@@ -10,9 +10,9 @@ import java.util.Optional;
 /**
  * A copy of a node's disk.
  *
- * @param told the height up to which the node had reported blocks to its clients by then
+ * @param reportedHeight the height up to which the node had reported blocks to its clients by then
  */
-record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit> blocks, Height told) {
+record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit> blocks, Height reportedHeight) {
     static final DiskCopy EMPTY = new DiskCopy(List.of(), List.of(), Height.ZERO);
 
     DiskCopy {
@@ -20,8 +20,8 @@ record DiskCopy(List<Entry> journal, Optional<Beginning> beginning, List<Commit>
         blocks = List.copyOf(blocks);
     }
 
-    DiskCopy(List<Entry> journal, List<Commit> blocks, Height told) {
-        this(journal, Optional.empty(), blocks, told);
+    DiskCopy(List<Entry> journal, List<Commit> blocks, Height reportedHeight) {
+        this(journal, Optional.empty(), blocks, reportedHeight);
     }
 
     /** Only the entries that {@code quorate key protection export} exports. */

@@ -59,31 +59,31 @@ final class ExpectedEvidence {
     }
 
     /** The node has accepted votes, in a step that is over. */
-    void heard(List<Vote> votes) {
-        votes.forEach(vote -> checker().heard(node.validator(), vote.subject(), vote.validator()));
+    void received(List<Vote> votes) {
+        votes.forEach(vote -> checker().received(node.validator(), vote.subject(), vote.validator()));
         if (!votes.isEmpty()) {
             checker().stepped(node.validator());
         }
     }
 
     /** The node has accepted a certificate. */
-    void heard(Certificate certificate) {
+    void received(Certificate certificate) {
         if (isNeeded() && mustAccept(certificate.round())) {
             // consensus.md, Evidence: the signers of a certificate are compared with the votes held
             certificate.votes().stream()
                     .filter(this::isByzantine)
-                    .forEach(vote -> checker().heard(node.validator(), vote.subject(), vote.validator()));
+                    .forEach(vote -> checker().received(node.validator(), vote.subject(), vote.validator()));
         }
     }
 
     private boolean mustAccept(Round round) {
-        return checker().mustHear(node.validator(), round);
+        return checker().mustAccept(node.validator(), round);
     }
 
     private boolean isExpectedProposal(Vote vote) {
-        return liar(vote)
+        return byzantineAuthor(vote)
                 .filter(proposer ->
-                        checker().mustHear(node.validator(), vote.subject().round(), proposer))
+                        checker().mustAccept(node.validator(), vote.subject().round(), proposer))
                 .isPresent();
     }
 
@@ -98,15 +98,15 @@ final class ExpectedEvidence {
     }
 
     /** The Byzantine validator that a vote names as its author, if it is one. */
-    private Optional<Integer> liar(Vote vote) {
+    private Optional<Integer> byzantineAuthor(Vote vote) {
         return key(vote)
                 .map(world.keys()::validator)
                 .filter(validator -> !world.scenario().isHonest(validator));
     }
 
     private boolean isByzantine(Vote vote) {
-        return liar(vote).isPresent()
-                && (checker().hasHeard(node.validator(), vote.subject(), vote.validator())
+        return byzantineAuthor(vote).isPresent()
+                && (checker().hasReceived(node.validator(), vote.subject(), vote.validator())
                         || key(vote).filter(key -> world.isSigned(key, vote)).isPresent());
     }
 

@@ -43,27 +43,27 @@ final class FaultInjector {
         if (fault instanceof Fault.Partition partition) {
             begin(partition);
         } else if (fault instanceof Fault.MovingPartition moving) {
-            moving.stations().forEach(station -> at(station.fromMillis(), () -> begin(station)));
+            moving.phases().forEach(phase -> at(phase.fromMillis(), () -> begin(phase)));
         } else if (fault instanceof Fault.RollingRestart rolling) {
             restart(rolling);
         } else if (fault instanceof Fault.OneWay oneWay) {
             each(oneWay.from(), oneWay.to(), world.network()::cut);
-            at(oneWay.untilMillis(), () -> each(oneWay.from(), oneWay.to(), world.network()::mend));
+            at(oneWay.untilMillis(), () -> each(oneWay.from(), oneWay.to(), world.network()::restore));
         } else if (fault instanceof Fault.Flapping flapping) {
             flap(flapping);
-        } else if (fault instanceof Fault.Behind behind) {
+        } else if (fault instanceof Fault.BehindSentry behind) {
             world.topology().restrictTo(behind.node(), behind.relay());
             at(behind.untilMillis(), () -> world.topology().endRestriction(behind.node()));
         } else if (fault instanceof Fault.SlowPeer slow) {
-            each(slow.node(), node -> world.network().slow(node.number(), slow.moreMillis() * 1_000));
+            each(slow.node(), node -> world.network().addDelay(node.number(), slow.moreMillis() * 1_000));
             at(
                     slow.untilMillis(),
-                    () -> each(slow.node(), node -> world.network().slow(node.number(), 0)));
-        } else if (fault instanceof Fault.Narrow narrow) {
-            each(narrow.node(), node -> world.network().narrow(node.number(), narrow.bytesPerSecond()));
+                    () -> each(slow.node(), node -> world.network().addDelay(node.number(), 0)));
+        } else if (fault instanceof Fault.BandwidthLimit narrow) {
+            each(narrow.node(), node -> world.network().limitBandwidth(node.number(), narrow.bytesPerSecond()));
             at(
                     narrow.untilMillis(),
-                    () -> each(narrow.node(), node -> world.network().narrow(node.number(), 0)));
+                    () -> each(narrow.node(), node -> world.network().limitBandwidth(node.number(), 0)));
         } else if (fault instanceof Fault.Crash crash) {
             each(crash.node(), node -> node.killSoon(crash));
         } else if (fault instanceof Fault.PowerCut cut) {
@@ -87,11 +87,11 @@ final class FaultInjector {
         } else if (fault instanceof Fault.DiskFull full) {
             each(full.node(), node -> node.fillDisk(Duration.ofMillis(full.downMillis())));
         } else if (fault instanceof Fault.BitRot rot) {
-            each(rot.node(), SimulatedNode::rot);
+            each(rot.node(), SimulatedNode::corruptJournal);
         } else if (fault instanceof Fault.Checkpoints checkpoints) {
             world.machines().forEach(node -> node.deferredState().checkpointEvery(checkpoints.blocks()));
-        } else if (fault instanceof Fault.CheckpointRot rot) {
-            each(rot.node(), node -> node.rotCheckpoint(Duration.ofMillis(rot.downMillis())));
+        } else if (fault instanceof Fault.CorruptCheckpoint rot) {
+            each(rot.node(), node -> node.corruptCheckpoint(Duration.ofMillis(rot.downMillis())));
         } else if (fault instanceof Fault.SnapshotJoin join) {
             each(join.node(), node -> node.sync().ifPresent(sync -> sync.rejoin(Duration.ofMillis(join.downMillis()))));
         } else if (fault instanceof Fault.SyncCrash crash) {
@@ -156,7 +156,7 @@ final class FaultInjector {
         at(
                 partition.untilMillis(),
                 () -> acrossSides(partition, (one, other) -> {
-                    world.network().mend(one.number(), other.number());
+                    world.network().restore(one.number(), other.number());
                     world.topology().connect(one, other);
                 }));
     }
@@ -182,8 +182,8 @@ final class FaultInjector {
         each(flapping.a(), flapping.b(), world.network()::cut);
         each(flapping.b(), flapping.a(), world.network()::cut);
         at(now + flapping.periodMillis(), () -> {
-            each(flapping.a(), flapping.b(), world.network()::mend);
-            each(flapping.b(), flapping.a(), world.network()::mend);
+            each(flapping.a(), flapping.b(), world.network()::restore);
+            each(flapping.b(), flapping.a(), world.network()::restore);
             at(now + 2 * flapping.periodMillis(), () -> flap(flapping));
         });
     }

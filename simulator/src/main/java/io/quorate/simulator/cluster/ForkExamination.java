@@ -65,7 +65,7 @@ final class ForkExamination {
                             validator,
                             validator,
                             finding.evidence().round(),
-                            "a fault, by what disks hold: " + finding.evidence());
+                            "a fault found by forensics: " + finding.evidence());
         }
         if (!report.forks().isEmpty() && !report.implicatesOneThird() && !ownsTwoThirds()) {
             throw new Violation(Invariant.ACCOUNTABLE, found.getMessage() + "; named: " + report.findings());

@@ -27,7 +27,7 @@ final class LivenessPhase {
 
     /** Checks the progress of several views. */
     void run() {
-        long left = Run.isMany(world.scenario()) ? VIEWS_OF_LARGE_CLUSTER : VIEWS;
+        long left = Run.isLargeCluster(world.scenario()) ? VIEWS_OF_LARGE_CLUSTER : VIEWS;
         while (left > 0 && !world.hasSeenEnough()) {
             awaitAllNodes();
             long begin = world.statistics().views();
@@ -52,7 +52,7 @@ final class LivenessPhase {
                     .findFirst()
                     .ifPresent(node -> {
                         throw new Violation(
-                                Invariant.RUNNING, "node " + node.number() + " stopped, and nothing was wrong");
+                                Invariant.RUNNING, "node " + node.number() + " stopped without an injected fault");
                     });
             stepUntil(end);
         }

@@ -110,7 +110,7 @@ final class LostVotes {
         Round finalized = node.replica().orElseThrow().snapshot().finalizedRound();
         missing.forEach((subject, witnesses) -> {
             if (subject.round().isAfter(finalized) && !node.journal().isWritten(subject)) {
-                checker().forgot(node.validator(), subject, couldTell(subject, witnesses));
+                checker().forgot(node.validator(), subject, isKnownToEveryQuorum(subject, witnesses));
             }
         });
         missing.clear();
@@ -121,7 +121,7 @@ final class LostVotes {
     }
 
     /** Whether every quorum contains a node that held the vote all the time. */
-    private boolean couldTell(Subject subject, Set<Witness> witnesses) {
+    private boolean isKnownToEveryQuorum(Subject subject, Set<Witness> witnesses) {
         ValidatorSet set = world.machines().stream()
                 .flatMap(one -> one.set(subject.round().epoch()).stream())
                 .findFirst()

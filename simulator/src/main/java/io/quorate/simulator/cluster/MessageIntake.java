@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The way of messages into one node: within the sender's rate, then checked as in the daemon. Messages of the next epoch
+ * The inbound path of one node: messages are rate-limited, then verified as in the daemon. Messages of the next epoch
  * wait until that begins.
  */
 final class MessageIntake {
@@ -95,7 +95,7 @@ final class MessageIntake {
 
     /** Checks the messages again that waited for the epoch that has begun. */
     void epochBegan() {
-        ingress.ifPresent(entrance -> entrance.releaseHeld((from, message) -> check(world.machine(from), message)));
+        ingress.ifPresent(current -> current.releaseHeld((from, message) -> check(world.machine(from), message)));
     }
 
     private void check(SimulatedNode from, Message message) {
@@ -105,7 +105,7 @@ final class MessageIntake {
         Replica running = node.replica().orElseThrow();
         node.byzantineBehavior().ifPresent(behavior -> behavior.received(message));
         connections.received(from, message);
-        Supplier<Optional<Input>> verify = () -> ingress.flatMap(entrance -> entrance.receive(from.id(), message));
+        Supplier<Optional<Input>> verify = () -> ingress.flatMap(current -> current.receive(from.id(), message));
         Optional<Input> input =
                 world.costs().map(model -> model.checking(node, verify)).orElseGet(verify);
         if (input.isPresent() && input.get() instanceof Input.Received received) {
@@ -116,7 +116,7 @@ final class MessageIntake {
         List<Vote> expectedVotes = expectedEvidence.expectedVotes(from, message, running);
         input.ifPresent(node::step);
         if (!(message instanceof Message.ProposalMessage) && node.runs(running)) {
-            expectedEvidence.heard(expectedVotes);
+            expectedEvidence.received(expectedVotes);
         }
     }
 
@@ -129,7 +129,7 @@ final class MessageIntake {
 
     /** The connection to a peer ended. */
     void forget(SimulatedNode peer) {
-        ingress.ifPresent(entrance -> entrance.forget(peer.id()));
+        ingress.ifPresent(current -> current.forget(peer.id()));
         rateLimiter.forget(peer.id());
     }
 

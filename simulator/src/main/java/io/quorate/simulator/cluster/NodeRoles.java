@@ -17,8 +17,8 @@ public interface NodeRoles {
         }
 
         @Override
-        public OptionalInt nodeOf(Epoch epoch, ValidatorIndex place) {
-            return OptionalInt.of(place.number());
+        public OptionalInt nodeOf(Epoch epoch, ValidatorIndex index) {
+            return OptionalInt.of(index.number());
         }
     };
 
@@ -26,5 +26,5 @@ public interface NodeRoles {
     int nodeOf(int machine);
 
     /** The node number of a validator in an epoch's set. Empty if the epoch has not begun or has no such index. */
-    OptionalInt nodeOf(Epoch epoch, ValidatorIndex place);
+    OptionalInt nodeOf(Epoch epoch, ValidatorIndex index);
 }

@@ -52,7 +52,7 @@ final class Penalties {
                         || (offence.misbehaviour() == Misbehaviour.EQUIVOCATION
                                 && read().contains(
                                                 new Entry(accused, Slash.Reason.COLLUSION, offence.epoch(), View.ZERO)))
-                        || hasNothing(accused, offence))
+                        || hasNoStake(accused, offence))
                 .isPresent();
     }
 
@@ -65,7 +65,7 @@ final class Penalties {
     }
 
     /** An invalid proposal of a validator without any stake is not recorded. An equivocation always is. */
-    private boolean hasNothing(PublicKey key, Offence offence) {
+    private boolean hasNoStake(PublicKey key, Offence offence) {
         return offence.misbehaviour() == Misbehaviour.INVALID_PROPOSAL
                 && new ChainQueries(store.state())
                         .validatorOf(key)

@@ -17,10 +17,10 @@ final class PenaltyCheck {
     private static final long SECOND_MICROS = 1_000_000;
 
     /** Time in which evidence must reach all nodes. A node sends one piece again every 5 s. */
-    private static final long SPREAD_MICROS = 300 * SECOND_MICROS;
+    private static final long PROPAGATION_TIMEOUT_MICROS = 300 * SECOND_MICROS;
 
     /** Time after that in which proven faults must be punished. Nodes take turns to submit evidence, 2 s apart. */
-    private static final long PUNISHMENT_MICROS = 120 * SECOND_MICROS;
+    private static final long SLASHING_TIMEOUT_MICROS = 120 * SECOND_MICROS;
 
     private static final long CHECK_INTERVAL_MICROS = SECOND_MICROS / 4;
 
@@ -40,7 +40,7 @@ final class PenaltyCheck {
      * Waits until all honest nodes hold all evidence. Evidence that is not on chain is sent again every few seconds.
      */
     void awaitEvidence() {
-        long end = world.queue().now() + SPREAD_MICROS;
+        long end = world.queue().now() + PROPAGATION_TIMEOUT_MICROS;
         for (Optional<SimulatedNode> incomplete = incomplete(world.honest()); incomplete.isPresent(); ) {
             if (world.hasSeenEnough()) {
                 return;
@@ -48,7 +48,7 @@ final class PenaltyCheck {
             if (world.queue().now() > end) {
                 throw new Violation(
                         Invariant.EVIDENCE_SPREADS,
-                        "node " + incomplete.get().number() + " has not heard of "
+                        "node " + incomplete.get().number() + " has no evidence of "
                                 + notHeldBy(incomplete.get())
                                         .map(offence -> offence + ", proven by "
                                                 + world.checker().proof(offence))
@@ -71,7 +71,7 @@ final class PenaltyCheck {
                 .flatMap(evidence -> Offence.of(evidence).stream())
                 .distinct()
                 .toList();
-        long end = world.queue().now() + PUNISHMENT_MICROS;
+        long end = world.queue().now() + SLASHING_TIMEOUT_MICROS;
         for (long nextCheck = world.queue().now(); !world.hasSeenEnough(); nextCheck += CHECK_INTERVAL_MICROS) {
             Optional<String> unpunished = unpunished(pooled);
             if (unpunished.isEmpty()) {
@@ -147,7 +147,7 @@ final class PenaltyCheck {
      */
     private void checkJail(SimulatedNode node, int validator, Slash slash) {
         if (slash.penalty().units() < 1 && slash.left().units() > 0) {
-            throw new Violation(Invariant.PUNISHED, "node " + validator + " is punished with nothing: " + slash);
+            throw new Violation(Invariant.PUNISHED, "node " + validator + " got a penalty of zero: " + slash);
         }
         if (slash.reason() == Slash.Reason.INVALID_PROPOSAL) {
             return;

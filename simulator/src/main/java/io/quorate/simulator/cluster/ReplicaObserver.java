@@ -27,7 +27,7 @@ import java.util.Optional;
 /** Passes the events of a node's replica to the checker, the observer of the run and the clients. */
 final class ReplicaObserver implements Observer {
     /** Maximum number of certificates in one step. More indicate an endless loop. */
-    private static final int STEP_CERTIFICATES = 10_000;
+    private static final int MAX_CERTIFICATES_PER_STEP = 10_000;
 
     private final World world;
     private final SimulatedNode node;
@@ -101,8 +101,8 @@ final class ReplicaObserver implements Observer {
     public void certified(Certificate certificate) {
         if (node.isHonest()) {
             stepCertificates.add(certificate);
-            if (stepCertificates.size() > STEP_CERTIFICATES) {
-                throw new Violation(Invariant.RUNNING, "node " + node.number() + " is in a step without end");
+            if (stepCertificates.size() > MAX_CERTIFICATES_PER_STEP) {
+                throw new Violation(Invariant.RUNNING, "node " + node.number() + " is in an endless loop");
             }
         }
         world.report(observer -> observer.certified(world.queue().now(), node.number(), certificate));
@@ -113,9 +113,9 @@ final class ReplicaObserver implements Observer {
         for (Certificate certificate : stepCertificates) {
             node.store()
                     .epoch(certificate.round().epoch())
-                    .ifPresent(start -> world.checker().weigh(node.validator(), certificate, start.set()));
+                    .ifPresent(start -> world.checker().checkQuorum(node.validator(), certificate, start.set()));
             world.checker().certified(node.validator(), certificate);
-            expectedEvidence.heard(certificate);
+            expectedEvidence.received(certificate);
         }
         stepCertificates.clear();
     }
@@ -141,7 +141,7 @@ final class ReplicaObserver implements Observer {
             world.accused(node, evidence);
             Offence.of(evidence)
                     .forEach(offence ->
-                            world.checker().untold(node.validator(), offence, connections.peerWithout(offence)));
+                            world.checker().checkGossiped(node.validator(), offence, connections.peerWithout(offence)));
             world.report(observer -> observer.accused(world.queue().now(), node.number(), evidence));
         }
     }
@@ -184,7 +184,7 @@ final class ReplicaObserver implements Observer {
         if (!proven) {
             throw new Violation(
                     Invariant.EQUAL_STATES,
-                    "the state of node " + node.number() + " has not the root that " + block + " names");
+                    "the state of node " + node.number() + " does not have the root that " + block + " names");
         }
     }
 

@@ -22,7 +22,7 @@ final class ResendCheck {
     private static final long STANDSTILL_MICROS = 11_000_000;
 
     private static final long SECOND_MICROS = 1_000_000;
-    private static final long BYTES_A_SECOND = 16 * 1024;
+    private static final long BYTES_PER_SECOND = 16 * 1024;
 
     private final MemorySigningJournal journal;
     /** The votes that the node sent in this step. */
@@ -55,7 +55,7 @@ final class ResendCheck {
         message.carriedVote().map(Vote::subject).ifPresent(votes::add);
         if (message instanceof Message.CertificateMessage certified) {
             pauseMicros = Math.max(
-                    pauseMicros, 4 * SECOND_MICROS * certified.certificate().signatureBytes() / BYTES_A_SECOND);
+                    pauseMicros, 4 * SECOND_MICROS * certified.certificate().signatureBytes() / BYTES_PER_SECOND);
             if (certified.certificate().kind() == VoteKind.FINALIZE) {
                 certifiedAt = now;
             }

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  */
 public final class Run {
     /** Number of blocks that must become final after the network healed. */
-    public static final long FURTHER = 20;
+    public static final long BLOCKS_AFTER_HEAL = 20;
 
     private static final long START_SPREAD_MICROS = 20_000;
     private static final long SECOND_MICROS = 1_000_000;
@@ -35,12 +35,12 @@ public final class Run {
      * Minimum time for convergence. Hundreds of views may pass in less time, while a node that is behind learns of them
      * only by statuses, twice a second, and then has to fetch blocks.
      */
-    private static final long LEAST_CONVERGENCE_MICROS = 10 * SECOND_MICROS;
+    private static final long MIN_CONVERGENCE_MICROS = 10 * SECOND_MICROS;
 
     /** The same if a node may need a snapshot, and Byzantine servers let its timeouts run out. */
-    private static final long LEAST_SYNC_MICROS = 90 * SECOND_MICROS;
+    private static final long MIN_SYNC_MICROS = 90 * SECOND_MICROS;
 
-    private static final long FURTHER_IN_LARGE_CLUSTER = 5;
+    private static final long BLOCKS_AFTER_HEAL_IN_LARGE_CLUSTER = 5;
 
     private final World world;
     private final FaultInjector faultInjector;
@@ -107,27 +107,27 @@ public final class Run {
     private void runWithFaults() {
         Scenario scenario = world.scenario();
         world.report(observer -> observer.begins(scenario, world));
-        boolean many = isMany(scenario) || world.costs().isPresent();
-        long spread = many ? 0 : START_SPREAD_MICROS;
+        boolean large = isLargeCluster(scenario) || world.costs().isPresent();
+        long spread = large ? 0 : START_SPREAD_MICROS;
         int number = 0;
         for (SimulatedNode node : world.machines()) {
             world.queue().at(spread * number++ / world.machines().size(), node::start);
         }
-        if (many) {
+        if (large) {
             world.topology().startTogether();
             world.queue().at(0, world.topology()::connectAllNodes);
         }
         faultInjector.plan();
         world.queue().at(START_SPREAD_MICROS, world.clients()::start);
-        long least = 1_000 * scenario.leastMillis();
+        long minMicros = 1_000 * scenario.minMillis();
         long lastViews = 0;
-        long since = least;
-        while ((world.statistics().views() < scenario.views() || world.queue().now() < least)
+        long since = minMicros;
+        while ((world.statistics().views() < scenario.views() || world.queue().now() < minMicros)
                 && !world.hasSeenEnough()) {
             world.queue().step();
             if (world.statistics().views() != lastViews) {
                 lastViews = world.statistics().views();
-                since = Math.max(least, world.queue().now());
+                since = Math.max(minMicros, world.queue().now());
             } else if (world.queue().now() - since > STANDSTILL_MICROS) {
                 return;
             }
@@ -141,18 +141,18 @@ public final class Run {
         List<SimulatedNode> honest = world.honest();
         // A marker may go to a node that is far behind. That case is wanted.
         List<TransactionId> markers = world.clients().submitMarkers(honest);
-        long further = further(world.scenario());
-        long target = heightAtHeal + further;
-        long most = viewsAtHeal
-                + (4 + viewsToGrow()) * further
+        long blocksAfterHeal = blocksAfterHeal(world.scenario());
+        long target = heightAtHeal + blocksAfterHeal;
+        long maxViews = viewsAtHeal
+                + (4 + viewsToGrow()) * blocksAfterHeal
                 + 6L * world.scenario().nodes()
                 + 40;
-        long least = world.scenario().pruning().isPresent() ? LEAST_SYNC_MICROS : LEAST_CONVERGENCE_MICROS;
+        long minMicros = world.scenario().pruning().isPresent() ? MIN_SYNC_MICROS : MIN_CONVERGENCE_MICROS;
         long healed = world.queue().now();
         while (!hasConverged(target, markers) && !world.hasSeenEnough()) {
             world.queue().step();
             long since = world.queue().now() - healed;
-            if ((world.statistics().views() > most && since > least) || since > CONVERGENCE_MICROS) {
+            if ((world.statistics().views() > maxViews && since > minMicros) || since > CONVERGENCE_MICROS) {
                 throw new Violation(Invariant.LIVENESS, describeProgress(target, markers));
             }
         }
@@ -166,12 +166,12 @@ public final class Run {
      * Number of blocks that must become final after the network healed: fewer in large clusters, where a view takes
      * millions of messages.
      */
-    public static long further(Scenario scenario) {
-        return isMany(scenario) ? FURTHER_IN_LARGE_CLUSTER : FURTHER;
+    public static long blocksAfterHeal(Scenario scenario) {
+        return isLargeCluster(scenario) ? BLOCKS_AFTER_HEAL_IN_LARGE_CLUSTER : BLOCKS_AFTER_HEAL;
     }
 
     /** Whether the cluster is so large that runs must be shorter. */
-    public static boolean isMany(Scenario scenario) {
+    public static boolean isLargeCluster(Scenario scenario) {
         return scenario.nodes() > Topology.LARGE_CLUSTER;
     }
 

@@ -34,8 +34,8 @@ public interface RunObserver {
     /** A message arrives. */
     default void delivered(long now, int from, int to, Message message) {}
 
-    /** A machine charges a peer with a fault. */
-    default void charged(long now, int machine, int peer, PeerFault peerFault) {}
+    /** A machine penalizes a peer for a fault. */
+    default void penalized(long now, int machine, int peer, PeerFault peerFault) {}
 
     /** A message is lost on its way. */
     default void lost(long now, int from, int to, Message message) {}

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param transactions number of finalized transactions
  * @param messages number of delivered messages
  * @param crashes how often a node stopped
- * @param charges how often a peer was charged with a fault
+ * @param peerFaults how often a peer was penalized for a fault
  * @param answers number of responses in the key-value history
  * @param accused validators with proven contradictions
  * @param punished validators with a penalty on chain
@@ -35,7 +35,7 @@ public record RunResult(
         long transactions,
         long messages,
         long crashes,
-        long charges,
+        long peerFaults,
         long answers,
         List<Integer> accused,
         List<Integer> punished,

@@ -33,8 +33,8 @@ final class RunStatistics {
         crashes++;
     }
 
-    /** A node charged a peer with a fault. */
-    void charged() {
+    /** A node penalized a peer for a fault. */
+    void penalized() {
         peerFaults++;
     }
 

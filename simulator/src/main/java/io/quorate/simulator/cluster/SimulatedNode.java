@@ -33,8 +33,8 @@ import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import io.quorate.simulator.byzantine.Adversary;
+import io.quorate.simulator.byzantine.AdversaryContext;
 import io.quorate.simulator.byzantine.ByzantineBehavior;
-import io.quorate.simulator.byzantine.Liar;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.scenario.Fault;
@@ -51,9 +51,9 @@ import java.util.stream.Stream;
 /** One simulated node: a replica with its disk and clock. The disk survives restarts of the replica. */
 final class SimulatedNode {
     private static final int TICKS_BETWEEN_CHECKS = 4;
-    private static final Duration KEY_CHANGE = Duration.ofMillis(20);
-    private static final long LIAR_TICK_MICROS = 100_000;
-    private static final long LIAR_PAUSE_MICROS = 1_000_000;
+    private static final Duration KEY_CHANGE_DOWNTIME = Duration.ofMillis(20);
+    private static final long ADVERSARY_TICK_MICROS = 100_000;
+    private static final long BYZANTINE_RESTART_DELAY_MICROS = 1_000_000;
 
     private final World world;
     private final int number;
@@ -92,7 +92,7 @@ final class SimulatedNode {
 
     private boolean lost;
     private Round importedFloor = Round.GENESIS;
-    /** Whether the replica stopped with an error, for good. */
+    /** Whether the replica stopped with an error, permanently. */
     private boolean halted;
 
     SimulatedNode(World world, int number, int validator, List<Adversary> adversaries) {
@@ -117,8 +117,9 @@ final class SimulatedNode {
         this.replicaObserver = new ReplicaObserver(world, this, connections, expectedEvidence);
         this.inputs = new StepInputs(world, this);
         this.intake = new MessageIntake(world, this, connections, expectedEvidence, inputs);
-        this.byzantineBehavior =
-                adversaries.isEmpty() ? Optional.empty() : Optional.of(new ByzantineBehavior(liar(), adversaries));
+        this.byzantineBehavior = adversaries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ByzantineBehavior(adversaryContext(), adversaries));
         this.sync = world.scenario().pruning().map(settings -> new SimulatedSync(world, this, connections, settings));
         store.onCommit(this::committed);
         sync.ifPresent(any -> store.onWrite(world.archive()::add));
@@ -131,8 +132,8 @@ final class SimulatedNode {
         }
     }
 
-    private Liar liar() {
-        return new Liar(
+    private AdversaryContext adversaryContext() {
+        return new AdversaryContext(
                 validator,
                 world.genesis().chain(),
                 world.genesis().validators(),
@@ -141,10 +142,10 @@ final class SimulatedNode {
                 world.keys().of(validator).account(),
                 SeededRandom.of(world.scenario().seed(), "liar " + number),
                 connections::sendForged,
-                this::empty);
+                this::executeEmpty);
     }
 
-    private Optional<Application.Execution> empty(BlockHeader parent, ValidatorIndex proposer) {
+    private Optional<Application.Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer) {
         return store.head()
                 .filter(head -> head.block().id().equals(parent.id())
                         && head.epoch().epoch().equals(parent.epoch()))
@@ -332,7 +333,7 @@ final class SimulatedNode {
         }
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 network,
-                (timer, delay) -> after(clock.takes(delay), () -> fire(timer)),
+                (timer, delay) -> after(clock.realMicros(delay), () -> fire(timer)),
                 history,
                 journal,
                 application,
@@ -363,7 +364,7 @@ final class SimulatedNode {
         world.report(observer -> observer.started(world.queue().now(), number));
         world.topology().connectAll(this);
         if (runs(started)) {
-            tickLiar();
+            tickAdversaries();
         }
     }
 
@@ -398,13 +399,14 @@ final class SimulatedNode {
     }
 
     private void checkVotesSentAgain(Replica running) {
-        world.checker().unsaid(validator, resendCheck.missing(running.snapshot().finalizedRound()));
+        world.checker()
+                .checkResent(validator, resendCheck.missing(running.snapshot().finalizedRound()));
     }
 
-    private void tickLiar() {
+    private void tickAdversaries() {
         byzantineBehavior.ifPresent(behavior -> {
             behavior.tick();
-            after(LIAR_TICK_MICROS, this::tickLiar);
+            after(ADVERSARY_TICK_MICROS, this::tickAdversaries);
         });
     }
 
@@ -489,14 +491,14 @@ final class SimulatedNode {
     }
 
     /** Stops the node and damages a record of its journal: the next start must fail. */
-    void rot() {
-        kill(false, Duration.ofMillis(500), "is stopped, and its disk rots");
+    void corruptJournal() {
+        kill(false, Duration.ofMillis(500), "is stopped, and its journal is corrupted");
         disk.corrupt();
     }
 
     /** Stops the node and damages its checkpoint. */
-    void rotCheckpoint(Duration down) {
-        kill(false, down, "is stopped, and its checkpoint rots");
+    void corruptCheckpoint(Duration down) {
+        kill(false, down, "is stopped, and its checkpoint is corrupted");
         deferredState.disk().corrupt();
     }
 
@@ -513,7 +515,7 @@ final class SimulatedNode {
                 journal.entries(),
                 store.beginning(),
                 store.copy(),
-                world.checker().told(validator));
+                world.checker().reported(validator));
     }
 
     /** Stops the node if it runs, and replaces its disk. */
@@ -525,7 +527,7 @@ final class SimulatedNode {
         deferredState.replaceDisk();
         if (isHonest()) {
             lostVotes.diskReplaced();
-            world.checker().isBackAt(validator, other.told());
+            world.checker().rolledBack(validator, other.reportedHeight());
             forgetLostProofs();
         }
     }
@@ -574,7 +576,7 @@ final class SimulatedNode {
         world.queue().after(downMicros, this::start);
     }
 
-    /** Stops the node for good after an error of its replica. Its disk stays unchanged. */
+    /** Stops the node permanently after an error of its replica. Its disk stays unchanged. */
     private void halt(String why) {
         halted = true;
         close();
@@ -613,7 +615,7 @@ final class SimulatedNode {
         } catch (RuntimeException e) {
             if (!isHonest()) {
                 // Its disk may make it stop at each start. Without a pause virtual time would not advance.
-                downMicros = Math.max(downMicros, LIAR_PAUSE_MICROS);
+                downMicros = Math.max(downMicros, BYZANTINE_RESTART_DELAY_MICROS);
                 stop("stops: " + e);
                 return;
             }
@@ -675,7 +677,7 @@ final class SimulatedNode {
         }));
         // A node that stopped during the step has forgotten the votes.
         if (runs(running)) {
-            expectedEvidence.heard(expectedVotes);
+            expectedEvidence.received(expectedVotes);
             if (isHonest() && timers.stream().anyMatch(Timer.Tick.class::isInstance)) {
                 onTick(running);
             }
@@ -701,7 +703,7 @@ final class SimulatedNode {
             checkVotesSentAgain(running);
             if (isReplaced()) {
                 after(0, () -> {
-                    kill(false, KEY_CHANGE, "is stopped for its new key");
+                    kill(false, KEY_CHANGE_DOWNTIME, "is stopped for its new key");
                     world.clients().resubmitMarker(this);
                 });
             }
@@ -713,7 +715,8 @@ final class SimulatedNode {
 
     private void onTick(Replica running) {
         world.checker()
-                .unsaid(validator, resendCheck.onTick(running, world.queue().now()));
+                .checkResent(
+                        validator, resendCheck.onTick(running, world.queue().now()));
         world.report(observer -> observer.ticked(world.queue().now(), number, running));
         if (ticks++ % TICKS_BETWEEN_CHECKS == 0) {
             world.checker().bounded(validator, running.snapshot(), running.live(), World.MEMPOOL);

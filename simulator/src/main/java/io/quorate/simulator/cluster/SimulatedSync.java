@@ -140,7 +140,9 @@ final class SimulatedSync {
                     Invariant.AGREEMENT, "node " + node.number() + " restores " + head + ", which no node committed");
         }
         if (keepsHistory) {
-            throw new Violation(Invariant.DURABILITY, "archive node " + node.number() + " gave up its history unasked");
+            throw new Violation(
+                    Invariant.DURABILITY,
+                    "archive node " + node.number() + " discarded its history without --discard-history");
         }
         node.checkRoot(head.block());
     }

@@ -14,8 +14,8 @@ import io.quorate.protocol.types.TransactionResult;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.KeyValueHistory;
 import io.quorate.simulator.check.KeyValueHistory.Expected;
-import io.quorate.simulator.check.KeyValueHistory.Question;
-import io.quorate.simulator.check.KeyValueHistory.Told;
+import io.quorate.simulator.check.KeyValueHistory.Request;
+import io.quorate.simulator.check.KeyValueHistory.Response;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.List;
@@ -33,10 +33,10 @@ final class StoreClient {
     private final KeyValueHistory history;
     private final SeededRandom random;
     private final int number;
-    private long asked;
+    private long requests;
     private Optional<Pending> pending = Optional.empty();
 
-    private record Pending(long question, TransactionId transaction, SimulatedNode at, KeyValueHistory.Call call) {}
+    private record Pending(long requestId, TransactionId transaction, SimulatedNode at, KeyValueHistory.Call call) {}
 
     StoreClient(World world, Clients clients, Signer owner, KeyValueHistory history, SeededRandom random, int number) {
         this.world = world;
@@ -48,32 +48,32 @@ final class StoreClient {
     }
 
     void start() {
-        later();
+        scheduleNext();
     }
 
-    private void later() {
-        world.queue().after(random.below(400_000), this::ask);
+    private void scheduleNext() {
+        world.queue().after(random.below(400_000), this::sendRequest);
     }
 
-    private void ask() {
+    private void sendRequest() {
         if (!clients.isBusy()) {
             return;
         }
         SimulatedNode at = world.machine(random.below(world.scenario().nodes()));
         if (!at.isRunning() || !at.isHonest()) {
-            later();
+            scheduleNext();
             return;
         }
         String key = key();
-        Question question = question();
-        Transaction transaction = clients.transaction(owner, operation(key, question));
-        long request = ++asked;
+        Request request = request();
+        Transaction transaction = clients.transaction(owner, operation(key, request));
+        long requestId = ++requests;
         pending = Optional.of(new Pending(
-                request,
+                requestId,
                 transaction.id(),
                 at,
-                history.ask(key, question, world.queue().now())));
-        world.queue().after(TIMEOUT_MICROS, () -> giveUp(request));
+                history.invoke(key, request, world.queue().now())));
+        world.queue().after(TIMEOUT_MICROS, () -> onTimeout(requestId));
         clients.submit(transaction, at);
     }
 
@@ -81,28 +81,28 @@ final class StoreClient {
         int base = 0;
         while (true) {
             String key = "key " + (base + random.below(CONCURRENT_KEYS));
-            if (history.count(key) < KeyValueHistory.MOST) {
+            if (history.count(key) < KeyValueHistory.MAX_CALLS_PER_KEY) {
                 return key;
             }
             base += 1;
         }
     }
 
-    private Question question() {
-        String value = number + "." + asked;
+    private Request request() {
+        String value = number + "." + requests;
         return switch (random.below(6)) {
-            case 0 -> new Question.Delete();
-            case 1 -> new Question.Put(value, new Expected.Nothing());
+            case 0 -> new Request.Delete();
+            case 1 -> new Request.Put(value, new Expected.Nothing());
             case 2, 3 ->
-                new Question.Put(
+                new Request.Put(
                         value,
-                        new Expected.Value(random.below(VALUES) + "." + Math.max(0, asked - random.below(VALUES))));
-            default -> new Question.Put(value, new Expected.Anything());
+                        new Expected.Value(random.below(VALUES) + "." + Math.max(0, requests - random.below(VALUES))));
+            default -> new Request.Put(value, new Expected.Anything());
         };
     }
 
-    private static Operation operation(String key, Question question) {
-        if (question instanceof Question.Put put) {
+    private static Operation operation(String key, Request request) {
+        if (request instanceof Request.Put put) {
             Optional<KvOperation.Expected> expected = put.expected() instanceof Expected.Value value
                     ? Optional.of(new KvOperation.Expected.Present(bytes(value.value())))
                     : put.expected() instanceof Expected.Nothing
@@ -117,10 +117,10 @@ final class StoreClient {
         return Bytes.ofText(text);
     }
 
-    private void giveUp(long question) {
-        if (pending.filter(one -> one.question() == question).isPresent()) {
+    private void onTimeout(long requestId) {
+        if (pending.filter(one -> one.requestId() == requestId).isPresent()) {
             pending = Optional.empty();
-            ask();
+            sendRequest();
         }
     }
 
@@ -130,25 +130,25 @@ final class StoreClient {
         }
         for (TransactionResult receipt : receipts) {
             if (receipt.transaction().equals(pending.get().transaction())) {
-                pending.get().call().answer(told(receipt), world.queue().now());
+                pending.get().call().answer(response(receipt), world.queue().now());
                 pending = Optional.empty();
-                later();
+                scheduleNext();
                 return;
             }
         }
     }
 
-    private static Told told(TransactionResult receipt) {
+    private static Response response(TransactionResult receipt) {
         if (receipt instanceof TransactionResult.Ok ok) {
             Result result = Ledger.result(ok.results().get(0));
-            return result instanceof KvResult.Put put && put.created() ? Told.CREATED : Told.DONE;
+            return result instanceof KvResult.Put put && put.created() ? Response.CREATED : Response.DONE;
         }
         String code = ((TransactionResult.Failed) receipt).code();
         if (code.equals(KvFailures.OTHER_VALUE.code())) {
-            return Told.MISMATCH;
+            return Response.MISMATCH;
         }
         if (code.equals(KvFailures.NO_SUCH_KEY.code())) {
-            return Told.NOTHING_THERE;
+            return Response.NOT_FOUND;
         }
         throw new Violation(Invariant.LINEARIZABLE, "a client of the store was answered " + code);
     }
@@ -158,7 +158,7 @@ final class StoreClient {
         if (pending.filter(one -> one.at() == node && one.transaction().equals(transaction))
                 .isPresent()) {
             pending = Optional.empty();
-            later();
+            scheduleNext();
         }
     }
 }

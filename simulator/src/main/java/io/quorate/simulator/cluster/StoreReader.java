@@ -60,6 +60,6 @@ final class StoreReader {
         long until = Optional.ofNullable(first.higherEntry(height))
                 .map(next -> next.getValue())
                 .orElse(world.queue().now());
-        history.saw(key, value, first.floorEntry(height).getValue(), until);
+        history.recordRead(key, value, first.floorEntry(height).getValue(), until);
     }
 }

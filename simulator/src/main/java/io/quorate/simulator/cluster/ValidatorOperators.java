@@ -12,7 +12,7 @@ import io.quorate.simulator.scenario.ByzantineValidator;
 import java.util.Optional;
 
 /**
- * Operators of validators: they leave and join the set, end a jail sentence and replace keys. Each request goes to
+ * Operators of validators: they leave and join the set, unjail and replace keys. Each request goes to
  * every node.
  */
 final class ValidatorOperators {
@@ -26,7 +26,7 @@ final class ValidatorOperators {
 
     /** Regularly submits an unjail request for each jailed validator. */
     void start() {
-        if (world.scenario().clientLoad().everything()
+        if (world.scenario().clientLoad().allOperations()
                 && !world.scenario().faulty().isEmpty()) {
             world.queue().after(UNJAIL_INTERVAL_MICROS, () -> {
                 if (world.clients().isBusy()) {

@@ -26,8 +26,8 @@ import io.quorate.simulator.check.ProgressCheck;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.network.SimulatedNetwork;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.Costs;
 import io.quorate.simulator.scenario.Scenario;
 import io.quorate.simulator.scheme.SimulatedScheme;
@@ -47,10 +47,10 @@ final class World implements NodeRoles {
     static final MempoolConfig MEMPOOL = new MempoolConfig(5_000, 16 << 20, 2_000);
 
     /** network.md: a connection that is silent for so long is closed, and messages on their way are lost. */
-    private static final long SILENCE_MICROS = 20_000_000;
+    private static final long IDLE_TIMEOUT_MICROS = 20_000_000;
 
     private static final int NAME_DIGITS = 5;
-    private static final int EPOCHS = 4;
+    private static final int CACHED_EPOCHS = 4;
 
     private final Scenario scenario;
     private final List<RunObserver> observers;
@@ -70,7 +70,7 @@ final class World implements NodeRoles {
     private final List<SimulatedNode> machines = new ArrayList<>();
     private final Topology topology = new Topology(machines);
     /** For the latest requested epochs, the node number of each validator index. */
-    private final TreeMap<Epoch, List<Integer>> places = new TreeMap<>();
+    private final TreeMap<Epoch, List<Integer>> nodesByIndex = new TreeMap<>();
 
     /** The node that was last found to be behind. */
     private int behind;
@@ -134,9 +134,9 @@ final class World implements NodeRoles {
             machines.add(new SimulatedNode(this, i, i, adversaries(i)));
         }
         SeededRandom random = SeededRandom.of(scenario.seed(), "twins");
-        for (ByzantineValidator liar : scenario.faulty()) {
-            if (liar.characters().contains(CharacterKind.TWINS)) {
-                int validator = liar.node();
+        for (ByzantineValidator byzantine : scenario.faulty()) {
+            if (byzantine.behaviors().contains(BehaviorKind.TWINS)) {
+                int validator = byzantine.node();
                 int twin = machines.size();
                 machines.add(new SimulatedNode(this, twin, validator, adversaries(validator)));
                 TreeSet<Integer> first = new TreeSet<>();
@@ -156,8 +156,8 @@ final class World implements NodeRoles {
     }
 
     private List<Adversary> adversaries(int validator) {
-        return scenario.character(validator).stream()
-                .flatMap(faulty -> faulty.characters().stream())
+        return scenario.byzantine(validator).stream()
+                .flatMap(faulty -> faulty.behaviors().stream())
                 .map(Adversaries::of)
                 .toList();
     }
@@ -281,7 +281,7 @@ final class World implements NodeRoles {
     }
 
     /** Whether all nodes are honest, none is lost, and the network is so fast that no timeout of a view is needed. */
-    boolean isPeaceful() {
+    boolean isFaultFree() {
         return scenario.faulty().isEmpty()
                 && honest().size() == machines.size()
                 && SimulatedNetwork.slowestMicros(scenario.conditions().delays())
@@ -313,8 +313,8 @@ final class World implements NodeRoles {
     }
 
     @Override
-    public OptionalInt nodeOf(Epoch epoch, ValidatorIndex place) {
-        List<Integer> nodes = places.get(epoch);
+    public OptionalInt nodeOf(Epoch epoch, ValidatorIndex index) {
+        List<Integer> nodes = nodesByIndex.get(epoch);
         if (nodes == null) {
             nodes = machines.stream()
                     .flatMap(node -> node.set(epoch).stream())
@@ -322,13 +322,13 @@ final class World implements NodeRoles {
                     .map(this::nodesOf)
                     .orElse(List.of());
             if (!nodes.isEmpty()) {
-                places.put(epoch, nodes);
+                nodesByIndex.put(epoch, nodes);
             }
-            if (places.size() > EPOCHS) {
-                places.pollFirstEntry();
+            if (nodesByIndex.size() > CACHED_EPOCHS) {
+                nodesByIndex.pollFirstEntry();
             }
         }
-        return place.number() < nodes.size() ? OptionalInt.of(nodes.get(place.number())) : OptionalInt.empty();
+        return index.number() < nodes.size() ? OptionalInt.of(nodes.get(index.number())) : OptionalInt.empty();
     }
 
     private List<Integer> nodesOf(ValidatorSet set) {
@@ -357,7 +357,7 @@ final class World implements NodeRoles {
             long at = leaves + delay;
             report(observer -> observer.sent(now, from.number(), to.number(), message, at));
             queue.at(at, () -> {
-                if (to.incarnation() == arriving && (from.incarnation() == leaving || delay <= SILENCE_MICROS)) {
+                if (to.incarnation() == arriving && (from.incarnation() == leaving || delay <= IDLE_TIMEOUT_MICROS)) {
                     deliver(from, to, message);
                 }
             });

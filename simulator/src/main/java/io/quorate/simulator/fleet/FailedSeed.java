@@ -15,7 +15,7 @@ public record FailedSeed(long seed, long views, String what, Optional<RunResult>
         String what = runResult
                 .violation()
                 .map(violation -> violation.invariant() + ": " + violation.getMessage())
-                .orElseThrow(() -> new IllegalArgumentException("a run that held is no failure"));
+                .orElseThrow(() -> new IllegalArgumentException("the run did not fail"));
         return new FailedSeed(runResult.scenario().seed(), runResult.scenario().views(), what, Optional.of(runResult));
     }
 

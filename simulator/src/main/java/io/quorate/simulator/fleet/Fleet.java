@@ -2,8 +2,8 @@ package io.quorate.simulator.fleet;
 
 import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.Fault;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
@@ -55,15 +55,15 @@ public final class Fleet {
         this.run = run;
     }
 
-    /** Runs consecutive seeds on {@code jobs} threads, until {@code goOn} returns false or memory is exhausted. */
-    public void run(long firstSeed, int jobs, BooleanSupplier goOn) throws InterruptedException {
+    /** Runs consecutive seeds on {@code jobs} threads, until {@code keepRunning} returns false or memory is exhausted. */
+    public void run(long firstSeed, int jobs, BooleanSupplier keepRunning) throws InterruptedException {
         AtomicLong next = new AtomicLong(firstSeed);
         ExecutorService pool = Executors.newFixedThreadPool(jobs);
         try {
             List<Future<?>> workers = new ArrayList<>();
             for (int i = 0; i < jobs; i++) {
                 workers.add(pool.submit(() -> {
-                    while (!exhausted && goOn.getAsBoolean()) {
+                    while (!exhausted && keepRunning.getAsBoolean()) {
                         run(next.getAndIncrement());
                     }
                 }));
@@ -95,7 +95,7 @@ public final class Fleet {
         try {
             worker.get();
         } catch (java.util.concurrent.ExecutionException e) {
-            throw new IllegalStateException("what a run gave could not be told", e.getCause());
+            throw new IllegalStateException("cannot report the result of a run", e.getCause());
         }
     }
 
@@ -118,8 +118,8 @@ public final class Fleet {
         viewsRun += runResult.views();
         messages += runResult.messages();
         crashes += runResult.crashes();
-        for (ByzantineValidator liar : runResult.scenario().faulty()) {
-            for (CharacterKind kind : liar.characters()) {
+        for (ByzantineValidator byzantine : runResult.scenario().faulty()) {
+            for (BehaviorKind kind : byzantine.behaviors()) {
                 mix.merge(kind.label(), 1L, Long::sum);
             }
         }

@@ -43,7 +43,7 @@ final class RandomFaults {
             long from = time();
             int node = random.below(nodes);
             int sentry = (node + random.between(1, nodes - 1)) % nodes;
-            faults.add(new Fault.Behind(from, from + random.between(1_000L, 20_000L), node, sentry));
+            faults.add(new Fault.BehindSentry(from, from + random.between(1_000L, 20_000L), node, sentry));
         }
         // A checkpoint syncs the store, so only scenarios without them lose many blocks in a power cut.
         boolean checkpoints = random.happens(0.5);
@@ -66,7 +66,7 @@ final class RandomFaults {
             case 1 -> new Fault.OneWay(from, until, node, other);
             case 2 -> new Fault.Flapping(from, until, node, other, scaled(20, 1_200));
             case 3 -> new Fault.SlowPeer(from, until, node, scaled(50, 2_000));
-            case 4 -> new Fault.Narrow(from, until, node, random.between(2_000L, 200_000L));
+            case 4 -> new Fault.BandwidthLimit(from, until, node, random.between(2_000L, 200_000L));
             default -> new Fault.Partition(from, until, sides(), random.happens(0.4));
         };
     }
@@ -103,7 +103,7 @@ final class RandomFaults {
             addDiskLoss(node);
             // A damaged checkpoint costs a node its chain, so it hits only a node that may lose its whole disk.
             if (checkpoints && random.happens(0.5)) {
-                faults.add(new Fault.CheckpointRot(time(), node, random.between(10L, 3_000L)));
+                faults.add(new Fault.CorruptCheckpoint(time(), node, random.between(10L, 3_000L)));
             }
         }
     }

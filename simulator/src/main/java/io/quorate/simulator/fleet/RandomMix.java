@@ -1,8 +1,8 @@
 package io.quorate.simulator.fleet;
 
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
  */
 public final class RandomMix {
     /** Behaviors that a single protocol rule prevents. They are drawn more often. */
-    private static final List<CharacterKind> SUBTLE =
-            List.of(CharacterKind.STALE_PARENT, CharacterKind.WITHHOLD, CharacterKind.EQUIVOCATE_TO_ONE);
+    private static final List<BehaviorKind> SUBTLE =
+            List.of(BehaviorKind.STALE_PARENT, BehaviorKind.WITHHOLD, BehaviorKind.EQUIVOCATE_TO_ONE);
 
     private final SeededRandom random;
 
@@ -74,23 +74,23 @@ public final class RandomMix {
             candidates.sort(Comparator.comparing(powers::get));
         }
         boolean coalition = random.happens(0.3);
-        List<CharacterKind> common = characters();
+        List<BehaviorKind> common = behaviors();
         List<ByzantineValidator> byzantine = new ArrayList<>();
         for (int node : candidates) {
             if (random.happens(0.9) && budget.tryFail(node)) {
-                byzantine.add(new ByzantineValidator(node, coalition ? common : characters()));
+                byzantine.add(new ByzantineValidator(node, coalition ? common : behaviors()));
             }
         }
         byzantine.sort(Comparator.comparingInt(ByzantineValidator::node));
         return byzantine;
     }
 
-    private List<CharacterKind> characters() {
-        List<CharacterKind> characters = new ArrayList<>();
+    private List<BehaviorKind> behaviors() {
+        List<BehaviorKind> behaviors = new ArrayList<>();
         do {
-            characters.add(random.pick(random.happens(0.15) ? SUBTLE : List.of(CharacterKind.values())));
+            behaviors.add(random.pick(random.happens(0.15) ? SUBTLE : List.of(BehaviorKind.values())));
         } while (random.happens(0.3));
-        return characters.stream().distinct().toList();
+        return behaviors.stream().distinct().toList();
     }
 
     private ChainSettings chain() {

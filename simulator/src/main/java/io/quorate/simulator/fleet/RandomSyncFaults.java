@@ -66,7 +66,7 @@ final class RandomSyncFaults {
                 base.chain(),
                 base.clientLoad(),
                 base.views(),
-                base.leastMillis(),
+                base.minMillis(),
                 base.busyMicros(),
                 base.doppelgangerCheck());
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public final class Shrinker {
     private final Function<Scenario, RunResult> run;
-    private final Scenario whole;
+    private final Scenario original;
     private final Invariant invariant;
     private TreeSet<Integer> without = new TreeSet<>();
     private long views;
@@ -24,10 +24,10 @@ public final class Shrinker {
     /** A smaller scenario: the parts left out of the original, and its result. */
     public record Smaller(Scenario scenario, SortedSet<Integer> without, RunResult runResult) {}
 
-    private Shrinker(Scenario whole, Invariant invariant, int tries, Function<Scenario, RunResult> run) {
-        this.whole = whole;
+    private Shrinker(Scenario original, Invariant invariant, int tries, Function<Scenario, RunResult> run) {
+        this.original = original;
         this.invariant = invariant;
-        this.views = whole.views();
+        this.views = original.views();
         this.triesLeft = tries;
         this.run = run;
     }
@@ -44,7 +44,7 @@ public final class Shrinker {
     /** Shrinks a failure with another function that runs scenarios. */
     public static Smaller shrink(RunResult failure, int tries, Function<Scenario, RunResult> run) {
         Invariant invariant = failure.violation()
-                .orElseThrow(() -> new IllegalArgumentException("there is nothing to shrink in a run that held"))
+                .orElseThrow(() -> new IllegalArgumentException("cannot shrink a run that did not fail"))
                 .invariant();
         Shrinker shrinker = new Shrinker(failure.scenario(), invariant, tries, run);
         return shrinker.search(failure);
@@ -55,7 +55,7 @@ public final class Shrinker {
         boolean smaller = true;
         while (smaller && triesLeft > 0) {
             smaller = false;
-            for (int part = 0; part < whole.parts(); part++) {
+            for (int part = 0; part < original.parts(); part++) {
                 if (!without.contains(part) && triesLeft > 0) {
                     TreeSet<Integer> more = new TreeSet<>(without);
                     more.add(part);
@@ -84,7 +84,8 @@ public final class Shrinker {
     private Optional<RunResult> attempt(SortedSet<Integer> parts, long count) {
         triesLeft--;
         try {
-            return Optional.of(run.apply(whole.without(parts).withViews(count))).filter(this::fails);
+            return Optional.of(run.apply(original.without(parts).withViews(count)))
+                    .filter(this::fails);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError otherwise) {
             // An error of the simulator or a lack of memory is not the failure that is being shrunk.
             return Optional.empty();

@@ -36,13 +36,13 @@ public final class SimulatedNetwork {
         this.freeAtMicros = new long[nodes];
     }
 
-    /** Cuts a link in one direction. Each cut is undone by one {@link #mend}. */
+    /** Cuts a link in one direction. Each cut is undone by one {@link #restore}. */
     public void cut(int from, int to) {
         cuts[from * nodes + to]++;
     }
 
     /** Undoes one cut; does nothing if there is none. */
-    public void mend(int from, int to) {
+    public void restore(int from, int to) {
         int at = from * nodes + to;
         cuts[at] = (short) Math.max(0, cuts[at] - 1);
     }
@@ -53,12 +53,12 @@ public final class SimulatedNetwork {
     }
 
     /** Adds a delay in microseconds to every message that a node sends; 0 ends it. */
-    public void slow(int node, long micros) {
+    public void addDelay(int node, long micros) {
         extraMicros[node] = micros;
     }
 
     /** Limits the bytes that a node sends in a second; 0 means no limit. */
-    public void narrow(int node, long bytes) {
+    public void limitBandwidth(int node, long bytes) {
         bytesPerSecond[node] = bytes;
     }
 
@@ -104,12 +104,12 @@ public final class SimulatedNetwork {
 
     /** Maximum delay of a message on a healthy network, in microseconds. */
     public static long slowestMicros(Delays delays) {
-        return delays.mostMicros() + (delays.kind() == Delays.Kind.REGIONS ? Regions.MOST_MICROS : 0);
+        return delays.maxMicros() + (delays.kind() == Delays.Kind.REGIONS ? Regions.MAX_MICROS : 0);
     }
 
     private long delay(int from, int to) {
         Delays delays = conditions.delays();
-        long delay = random.between(delays.leastMicros(), delays.mostMicros()) + extraMicros[from];
+        long delay = random.between(delays.minMicros(), delays.maxMicros()) + extraMicros[from];
         if (delays.kind() == Delays.Kind.REGIONS) {
             delay += Regions.micros(from, to);
         }

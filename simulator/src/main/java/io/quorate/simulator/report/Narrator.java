@@ -86,7 +86,7 @@ public final class Narrator implements RunObserver {
     public Narrator(Scenario scenario, long maxRounds, Consumer<RoundSummary> listener) {
         this.scenario = scenario;
         this.maxRounds = maxRounds;
-        this.waitsForFaults = scenario.leastMillis() > 0;
+        this.waitsForFaults = scenario.minMillis() > 0;
         this.listener = listener;
     }
 
@@ -264,7 +264,7 @@ public final class Narrator implements RunObserver {
     }
 
     @Override
-    public void charged(long now, int machine, int peer, PeerFault peerFault) {
+    public void penalized(long now, int machine, int peer, PeerFault peerFault) {
         if (scenario.isHonest(roles.nodeOf(machine))) {
             suspect(new Suspect(
                     roles.nodeOf(peer),

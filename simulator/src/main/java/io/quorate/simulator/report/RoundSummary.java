@@ -30,23 +30,23 @@ public record RoundSummary(
      */
     public record Ballot(int node, boolean leader, boolean faulty, int yes, boolean skip, int proposed) {
         /** Describes the votes. */
-        public String words(List<String> proposals) {
+        public String describe(List<String> proposals) {
             String value = proposals.isEmpty() ? "a block" : proposals.get(0);
-            String said;
+            String text;
             if (leader && proposed > 1) {
-                said = "proposed two different blocks for " + value;
+                text = "proposed two different blocks for " + value;
             } else if (leader && proposed == 1) {
-                said = "proposed " + value + (yes > 1 ? ", voted YES for two values" : "");
+                text = "proposed " + value + (yes > 1 ? ", voted YES for two values" : "");
             } else if (yes > 1) {
-                said = "voted YES for two values";
+                text = "voted YES for two values";
             } else if (yes == 1) {
-                said = "voted YES";
+                text = "voted YES";
             } else if (skip) {
                 return "voted to skip";
             } else {
-                return "said nothing";
+                return "did not vote";
             }
-            return skip ? said + ", then to skip" : said;
+            return skip ? text + ", then to skip" : text;
         }
     }
 

@@ -5,7 +5,7 @@ import io.quorate.protocol.types.VotingPower;
 import io.quorate.simulator.cluster.Run;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.report.RoundSummary.Ballot;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 
 /** Formats a run as lines of text: wrapped to a width, and coloured if wanted. */
 public final class RoundSummaryText {
-    private static final int MOST_LINES = 20;
+    private static final int MAX_LINES = 20;
     private static final String RESET = "\u001b[0m";
 
     private final Scenario scenario;
     private final int width;
     private final boolean colour;
 
-    private enum Paint {
+    private enum Style {
         GOOD("\u001b[32m"),
         BAD("\u001b[31m"),
         DIM("\u001b[33m"),
@@ -31,7 +31,7 @@ public final class RoundSummaryText {
 
         private final String code;
 
-        Paint(String code) {
+        Style(String code) {
             this.code = code;
         }
     }
@@ -39,39 +39,41 @@ public final class RoundSummaryText {
     /** Creates a formatter for a number of columns. */
     public RoundSummaryText(Scenario scenario, int width, boolean colour) {
         this.scenario = scenario;
-        this.width = Math.max(WrappedText.NARROWEST, width);
+        this.width = Math.max(WrappedText.MIN_WIDTH, width);
         this.colour = colour;
     }
 
     /** The lines before a run: its configuration and warnings. */
-    public List<String> head() {
+    public List<String> header() {
         VotingPower total = new VotingPower(scenario.totalPower());
         boolean weighted = scenario.powers().stream().distinct().count() > 1;
         List<String> lines = new ArrayList<>();
-        lines.add(paint(Paint.STRONG, "=== Quorate consensus simulation ==="));
+        lines.add(paint(Style.STRONG, "=== Quorate consensus simulation ==="));
         int faulty = scenario.faulty().size();
         long tolerated = total.toleratedByzantine().units();
         String kinds = scenario.faulty().stream()
-                .flatMap(one -> one.characters().stream())
+                .flatMap(one -> one.behaviors().stream())
                 .distinct()
-                .map(CharacterKind::label)
+                .map(BehaviorKind::label)
                 .collect(Collectors.joining(", "));
         String unit = weighted ? " power" : "";
         lines.addAll(wrap("Configuration: " + scenario.nodes() + " nodes, " + faulty + " faulty"
                 + (faulty == 0 ? "" : " (" + kinds + ")") + ", quorum " + total.leastQuorum() + " of " + total + unit
                 + ", tolerates " + tolerated + " Byzantine" + unit + " (3f+1 = " + (3 * tolerated + 1)
                 + " at least), seed " + scenario.seed()));
-        if (Run.isMany(scenario)) {
-            lines.addAll(wrap("So many nodes send millions of messages a view: once the network has healed, "
-                    + Run.further(scenario) + " more blocks must become final, not " + Run.FURTHER + "."));
+        if (Run.isLargeCluster(scenario)) {
+            lines.addAll(
+                    wrap("A cluster of this size sends millions of messages per view: once the network has healed, "
+                            + Run.blocksAfterHeal(scenario) + " more blocks must become final, not "
+                            + Run.BLOCKS_AFTER_HEAL + "."));
         }
         if (!scenario.isTolerable()) {
             long bad = scenario.byzantinePower();
             lines.addAll(wrap(paint(
-                    Paint.BAD,
+                    Style.BAD,
                     "WARNING: " + bad + " Byzantine of " + total + unit + " is more than this set tolerates: it takes "
                             + (3 * bad + 1)
-                            + " for that. Safety and liveness are not to be expected; it runs anyway.")));
+                            + " for that. Safety and liveness are not guaranteed; running anyway.")));
         }
         return lines;
     }
@@ -80,26 +82,26 @@ public final class RoundSummaryText {
     public List<String> round(RoundSummary round) {
         List<String> lines = new ArrayList<>();
         String proposes = round.proposals().isEmpty()
-                ? "proposes nothing that anybody saw"
+                ? "sends no proposal"
                 : "proposes " + String.join(" and another block with ", round.proposals());
         lines.add("");
         lines.addAll(wrap(
-                paint(Paint.STRONG, "Round " + round.number()) + "  leader node " + round.leader() + "  " + proposes));
-        if (scenario.nodes() <= MOST_LINES) {
+                paint(Style.STRONG, "Round " + round.number()) + "  leader node " + round.leader() + "  " + proposes));
+        if (scenario.nodes() <= MAX_LINES) {
             round.ballots().forEach(ballot -> lines.addAll(wrap(line(ballot, round))));
         } else {
             round.ballots().stream()
                     .filter(ballot -> ballot.leader() || ballot.faulty())
-                    .limit(MOST_LINES)
+                    .limit(MAX_LINES)
                     .forEach(ballot -> lines.addAll(wrap(line(ballot, round))));
             TreeMap<String, Integer> others = new TreeMap<>();
             round.ballots().stream()
                     .filter(ballot -> !ballot.leader() && !ballot.faulty())
-                    .forEach(ballot -> others.merge(ballot.words(round.proposals()), 1, Integer::sum));
+                    .forEach(ballot -> others.merge(ballot.describe(round.proposals()), 1, Integer::sum));
             others.forEach((words, count) -> lines.addAll(wrap("  " + count + " others: " + words)));
         }
-        Paint paint = round.result() instanceof RoundSummary.Result.Skipped ? Paint.DIM : Paint.GOOD;
-        paint = round.result() instanceof RoundSummary.Result.Open ? Paint.BAD : paint;
+        Style paint = round.result() instanceof RoundSummary.Result.Skipped ? Style.DIM : Style.GOOD;
+        paint = round.result() instanceof RoundSummary.Result.Open ? Style.BAD : paint;
         for (String line : wrap(round.resultText(scenario))) {
             lines.add(paint(paint, line));
         }
@@ -123,7 +125,7 @@ public final class RoundSummaryText {
         List<String> lines = new ArrayList<>();
         lines.add("");
         for (String line : wrap("After " + seconds(micros) + " s " + what)) {
-            lines.add(paint(Paint.DIM, line));
+            lines.add(paint(Style.DIM, line));
         }
         return lines;
     }
@@ -133,19 +135,19 @@ public final class RoundSummaryText {
                 ? "(leader, faulty)"
                 : ballot.leader() ? "(leader)" : ballot.faulty() ? "(faulty)" : "";
         int digits = Integer.toString(scenario.nodes() - 1).length();
-        boolean leadingLiar = ballot.leader() && ballot.faulty();
+        boolean faultyLeader = ballot.leader() && ballot.faulty();
         String name = String.format(
                 Locale.ROOT,
-                "%-" + (leadingLiar ? 23 : 15) + "s",
+                "%-" + (faultyLeader ? 23 : 15) + "s",
                 "node " + ballot.node()
                         + " ".repeat(digits - Integer.toString(ballot.node()).length()) + " " + role);
-        String words = ballot.words(round.proposals());
-        Paint paint = ballot.faulty() ? Paint.BAD : ballot.yes() > 0 && !ballot.skip() ? Paint.GOOD : Paint.DIM;
+        String words = ballot.describe(round.proposals());
+        Style paint = ballot.faulty() ? Style.BAD : ballot.yes() > 0 && !ballot.skip() ? Style.GOOD : Style.DIM;
         return "  " + name + "   " + paint(paint, words);
     }
 
     /** The lines after a run: its result. */
-    public List<String> foot(RunResult runResult, List<RoundSummary.Suspect> suspects) {
+    public List<String> footer(RunResult runResult, List<RoundSummary.Suspect> suspects) {
         List<String> lines = new ArrayList<>();
         lines.add("");
         if (runResult.isGood()) {
@@ -154,13 +156,13 @@ public final class RoundSummaryText {
                             + " views, " + runResult.messages() + " messages, " + seconds(runResult.virtualMicros())
                             + " s virtual; " + (runResult.height() - runResult.heightAtHeal())
                             + " blocks within " + runResult.viewsAfterHeal() + " views after the network healed")) {
-                lines.add(paint(Paint.GOOD, line));
+                lines.add(paint(Style.GOOD, line));
             }
         } else {
             runResult.violation().ifPresent(violation -> {
                 String what = violation.invariant().isSafety() ? "SAFETY LOST: " : "LIVENESS LOST: ";
                 for (String line : wrap(what + violation.invariant().text() + ": " + violation.getMessage())) {
-                    lines.add(paint(Paint.BAD, line));
+                    lines.add(paint(Style.BAD, line));
                 }
             });
         }
@@ -170,13 +172,13 @@ public final class RoundSummaryText {
         long power = proven.stream().mapToLong(scenario.powers()::get).sum();
         lines.addAll(wrap(
                 proven.isEmpty()
-                        ? "The evidence names nobody."
+                        ? "No evidence of misbehaviour."
                         : "The evidence names " + proven.size() + " of " + scenario.nodes() + ", power " + power
                                 + " of "
                                 + scenario.totalPower() + ": node "
                                 + proven.stream().map(String::valueOf).collect(Collectors.joining(", node "))));
         if (!runResult.punished().isEmpty()) {
-            lines.addAll(wrap("The chain has punished node "
+            lines.addAll(wrap("Slashed on chain: node "
                     + runResult.punished().stream().map(String::valueOf).collect(Collectors.joining(", node "))));
         }
         runResult.forensics().ifPresent(report -> lines.addAll(wrap(forensics(report))));
@@ -186,10 +188,9 @@ public final class RoundSummaryText {
 
     private static String forensics(Forensics.Report report) {
         String fork = report.forks().isEmpty()
-                ? "The honest nodes' chains did not part"
-                : "Chains of honest nodes part at height "
-                        + report.forks().get(0).height();
-        return fork + "; what their disks show names "
+                ? "The honest nodes did not fork"
+                : "Honest nodes forked at height " + report.forks().get(0).height();
+        return fork + "; the evidence on their disks implicates "
                 + (report.implicatesOneThird() ? "a third of the power or more" : "less than a third of the power");
     }
 
@@ -199,7 +200,7 @@ public final class RoundSummaryText {
                 .toPlainString();
     }
 
-    private String paint(Paint paint, String text) {
+    private String paint(Style paint, String text) {
         return colour ? paint.code + text + RESET : text;
     }
 

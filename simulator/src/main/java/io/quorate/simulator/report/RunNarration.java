@@ -38,7 +38,7 @@ public final class RunNarration implements RunObserver {
         this.text = text;
         this.inFull = inFull;
         this.lines = lines;
-        this.waitsForFaults = scenario.leastMillis() > 0;
+        this.waitsForFaults = scenario.minMillis() > 0;
     }
 
     /** Writes or counts the next round. */

@@ -13,7 +13,7 @@ public final class ScenarioText {
     public static List<String> parts(Scenario scenario, int width) {
         List<String> lines = new ArrayList<>();
         for (String line : parts(scenario)) {
-            lines.addAll(WrappedText.lines(line, Math.max(WrappedText.NARROWEST, width)));
+            lines.addAll(WrappedText.lines(line, Math.max(WrappedText.MIN_WIDTH, width)));
         }
         return lines;
     }
@@ -23,8 +23,8 @@ public final class ScenarioText {
         lines.add("Powers " + scenario.powers() + ", delay "
                 + scenario.conditions().delays() + ", " + scenario.chain() + ", " + scenario.clientLoad());
         int part = 0;
-        for (ByzantineValidator liar : scenario.faulty()) {
-            lines.add("  part " + part++ + "  node " + liar.node() + " lies: " + liar.label());
+        for (ByzantineValidator byzantine : scenario.faulty()) {
+            lines.add("  part " + part++ + "  node " + byzantine.node() + " is Byzantine: " + byzantine.label());
         }
         for (Object fault : scenario.faults()) {
             lines.add("  part " + part++ + "  " + fault);

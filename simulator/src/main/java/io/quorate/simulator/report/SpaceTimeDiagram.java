@@ -68,7 +68,7 @@ public final class SpaceTimeDiagram implements RunObserver {
                 y(from),
                 x(arrives),
                 endY,
-                escape(from + " to " + to + ": " + Trace.words(message) + (lost ? ", lost" : ""))));
+                escape(from + " to " + to + ": " + Trace.describe(message) + (lost ? ", lost" : ""))));
     }
 
     private boolean full() {

@@ -30,7 +30,7 @@ public class Trace implements RunObserver {
     }
 
     /** A short description of a message. */
-    public static String words(Message message) {
+    public static String describe(Message message) {
         if (message instanceof Message.ProposalMessage proposalMessage) {
             return "proposal " + proposalMessage.proposal().vote().subject() + " by "
                     + proposalMessage.proposal().vote().validator();
@@ -40,25 +40,25 @@ public class Trace implements RunObserver {
             return "certificate " + certified.certificate().subject() + " of "
                     + certified.certificate().signers();
         } else if (message instanceof Message.TransactionsMessage passed) {
-            return "pass " + passed.transactions().size() + " transactions"
+            return "forwards " + passed.transactions().size() + " transactions"
                     + passed.round().map(round -> " for " + round).orElse("");
         } else if (message instanceof Message.StatusMessage reported) {
             return "status " + reported.status().round() + " height "
                     + reported.status().finalizedHeight();
         } else if (message instanceof Message.VoteRequest request) {
-            return "wants votes " + request.round();
+            return "requests votes " + request.round();
         } else if (message instanceof Message.BlockRequest request) {
-            return "wants block " + request.block().shortHex();
+            return "requests block " + request.block().shortHex();
         } else if (message instanceof Message.RangeRequest request) {
-            return "wants " + request.count() + " blocks from " + request.from();
+            return "requests " + request.count() + " blocks from " + request.from();
         } else if (message instanceof Message.EvidenceMessage accusing) {
             return "accuses " + accusing.evidence().accused() + " in "
                     + accusing.evidence().round();
         }
         if (message instanceof Message.HistoryRequest request) {
-            return "asks for its votes above " + request.query().above();
+            return "requests its votes above " + request.query().above();
         } else if (message instanceof Message.HistoryResponse response) {
-            return "tells of " + response.answer().votes().size() + " votes";
+            return "reports " + response.answer().votes().size() + " votes";
         } else if (message instanceof Message.SnapshotMessage snapshot) {
             return (SnapshotContent.expectsReply(snapshot.content()) ? "snapshot request" : "snapshot reply") + " of "
                     + snapshot.content().length + " bytes";
@@ -68,12 +68,12 @@ public class Trace implements RunObserver {
 
     @Override
     public void delivered(long now, int from, int to, Message message) {
-        write(now, "arrive", from + ">" + to + " " + words(message));
+        write(now, "arrive", from + ">" + to + " " + describe(message));
     }
 
     @Override
     public void lost(long now, int from, int to, Message message) {
-        write(now, "lose", from + ">" + to + " " + words(message));
+        write(now, "lose", from + ">" + to + " " + describe(message));
     }
 
     @Override
@@ -120,8 +120,8 @@ public class Trace implements RunObserver {
     }
 
     @Override
-    public void charged(long now, int machine, int peer, PeerFault peerFault) {
-        write(now, "charge", machine + " " + peer + " " + peerFault);
+    public void penalized(long now, int machine, int peer, PeerFault peerFault) {
+        write(now, "penalize", machine + " " + peer + " " + peerFault);
     }
 
     @Override

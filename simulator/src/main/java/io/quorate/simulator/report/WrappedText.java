@@ -6,7 +6,7 @@ import java.util.List;
 /** Wraps text at spaces. A line is longer than the width only if a single word is. */
 final class WrappedText {
     /** Minimum width in columns. */
-    static final int NARROWEST = 40;
+    static final int MIN_WIDTH = 40;
 
     private static final String CONTINUATION_INDENT = "   ";
 

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A Byzantine validator and its behaviors. Each behavior changes the messages that the one before it lets out. */
-public record ByzantineValidator(int node, List<CharacterKind> characters) {
+public record ByzantineValidator(int node, List<BehaviorKind> behaviors) {
     /** Copies the list. */
     public ByzantineValidator {
-        characters = List.copyOf(characters);
+        behaviors = List.copyOf(behaviors);
     }
 
     /** The labels of its behaviors, joined by a plus. */
     public String label() {
-        return characters.stream().map(CharacterKind::label).collect(Collectors.joining("+"));
+        return behaviors.stream().map(BehaviorKind::label).collect(Collectors.joining("+"));
     }
 }

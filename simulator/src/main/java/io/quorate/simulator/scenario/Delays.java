@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
  * The range of message delays.
  *
  * @param kind how delays depend on the nodes
- * @param leastMicros minimum one-way delay, in microseconds; with regions, within one region
- * @param mostMicros maximum one-way delay, likewise
+ * @param minMicros minimum one-way delay, in microseconds; with regions, within one region
+ * @param maxMicros maximum one-way delay, likewise
  */
-public record Delays(Kind kind, long leastMicros, long mostMicros) {
+public record Delays(Kind kind, long minMicros, long maxMicros) {
     /** A local network: 0.2 to 1 ms. */
     public static final Delays LAN = new Delays(Kind.UNIFORM, 200, 1_000);
 
     /** Nodes spread over eight regions of the world. */
     public static final Delays WAN = new Delays(Kind.REGIONS, 500, 2_000);
 
-    private static final long LONGEST_MICROS = 60_000_000;
+    private static final long LIMIT_MICROS = 60_000_000;
     private static final Pattern RANGE =
             Pattern.compile("(\\d+(?:\\.\\d{1,3})?)(?:(?:\\.\\.|-)(\\d+(?:\\.\\d{1,3})?))?\\s*ms");
 
@@ -37,9 +37,9 @@ public record Delays(Kind kind, long leastMicros, long mostMicros) {
      * @throws ScenarioException if it is empty, negative or over a minute
      */
     public Delays {
-        if (leastMicros < 0 || mostMicros < leastMicros || mostMicros > LONGEST_MICROS) {
-            throw new ScenarioException("a delay is from 0 to 60000 ms, the lesser first: not " + leastMicros / 1e3
-                    + ".." + mostMicros / 1e3 + "ms");
+        if (minMicros < 0 || maxMicros < minMicros || maxMicros > LIMIT_MICROS) {
+            throw new ScenarioException("a delay is from 0 to 60000 ms, the minimum first: not " + minMicros / 1e3
+                    + ".." + maxMicros / 1e3 + "ms");
         }
     }
 
@@ -61,11 +61,11 @@ public record Delays(Kind kind, long leastMicros, long mostMicros) {
             throw new ScenarioException(
                     "--delay " + text + ": give lan, wan, a time such as 5ms, or a range such as 5..40ms");
         }
-        long least = micros(matcher.group(1));
+        long min = micros(matcher.group(1));
         return new Delays(
                 Kind.UNIFORM,
-                least,
-                Optional.ofNullable(matcher.group(2)).map(Delays::micros).orElse(least));
+                min,
+                Optional.ofNullable(matcher.group(2)).map(Delays::micros).orElse(min));
     }
 
     private static long micros(String millis) {
@@ -80,7 +80,7 @@ public record Delays(Kind kind, long leastMicros, long mostMicros) {
         if (equals(LAN)) {
             return "lan";
         }
-        return kind == Kind.REGIONS ? "wan" : number(leastMicros) + ".." + number(mostMicros) + "ms";
+        return kind == Kind.REGIONS ? "wan" : number(minMicros) + ".." + number(maxMicros) + "ms";
     }
 
     private static String number(long micros) {

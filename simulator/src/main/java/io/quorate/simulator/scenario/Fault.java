@@ -25,7 +25,7 @@ public sealed interface Fault {
     }
 
     /** A fault that happens at one moment. */
-    sealed interface Sudden extends Fault {
+    sealed interface OneShot extends Fault {
         /** When it happens. */
         long atMillis();
 
@@ -64,14 +64,14 @@ public sealed interface Fault {
         }
 
         /** The successive partitions that it consists of. */
-        public List<Partition> stations() {
-            List<Partition> stations = new ArrayList<>();
+        public List<Partition> phases() {
+            List<Partition> phases = new ArrayList<>();
             List<Integer> sides = new ArrayList<>(side);
             for (long from = fromMillis; from < untilMillis; from += periodMillis) {
-                stations.add(new Partition(from, Math.min(untilMillis, from + periodMillis), sides, noticed));
+                phases.add(new Partition(from, Math.min(untilMillis, from + periodMillis), sides, noticed));
                 Collections.rotate(sides, 1);
             }
-            return stations;
+            return phases;
         }
     }
 
@@ -82,13 +82,13 @@ public sealed interface Fault {
     record Flapping(long fromMillis, long untilMillis, int a, int b, long periodMillis) implements Lasting {}
 
     /** A node is connected to a single peer, like a validator behind its sentry. */
-    record Behind(long fromMillis, long untilMillis, int node, int relay) implements Lasting {}
+    record BehindSentry(long fromMillis, long untilMillis, int node, int relay) implements Lasting {}
 
     /** All messages that a node sends are delayed. */
     record SlowPeer(long fromMillis, long untilMillis, int node, long moreMillis) implements Lasting {}
 
     /** The upload bandwidth of a node is limited. */
-    record Narrow(long fromMillis, long untilMillis, int node, long bytesPerSecond) implements Lasting {}
+    record BandwidthLimit(long fromMillis, long untilMillis, int node, long bytesPerSecond) implements Lasting {}
 
     /**
      * A node is killed at a call to its disk or network, and started again.
@@ -98,7 +98,7 @@ public sealed interface Fault {
      * @param again number of calls during the following start before the node is killed a second time, if it is
      */
     record Crash(long atMillis, int node, int effects, boolean powerLoss, long downMillis, OptionalInt again)
-            implements Sudden {
+            implements OneShot {
         /** Creates a crash without a second kill. */
         public Crash(long atMillis, int node, int effects, boolean powerLoss, long downMillis) {
             this(atMillis, node, effects, powerLoss, downMillis, OptionalInt.empty());
@@ -120,13 +120,13 @@ public sealed interface Fault {
     record RollingRestart(long fromMillis, boolean powerLoss, long downMillis, long everyMillis) implements Lasting {}
 
     /** The power of all nodes fails at once. */
-    record PowerCut(long atMillis, long downMillis) implements Sudden {}
+    record PowerCut(long atMillis, long downMillis) implements OneShot {}
 
     /** A node's clock jumps. */
-    record ClockJump(long atMillis, int node, long byMillis) implements Sudden {}
+    record ClockJump(long atMillis, int node, long byMillis) implements OneShot {}
 
     /** A node's clock runs fast by a number of millionths, or slow if that is negative. */
-    record ClockDrift(long atMillis, int node, int perMillion) implements Sudden {}
+    record ClockDrift(long atMillis, int node, int perMillion) implements OneShot {}
 
     /** Each sync of a node's disk takes a given time. */
     record SlowDisk(long fromMillis, long untilMillis, int node, long syncMillis) implements Lasting {}
@@ -142,10 +142,10 @@ public sealed interface Fault {
     record DamagedHistory(long fromMillis, int node, int every) implements Lasting {}
 
     /** A node's disk is full: the node stops at its next write, and starts again once there is space. */
-    record DiskFull(long atMillis, int node, long downMillis) implements Sudden {}
+    record DiskFull(long atMillis, int node, long downMillis) implements OneShot {}
 
     /** A record in a node's journal is damaged while the node is down. The node must refuse every later start. */
-    record BitRot(long atMillis, int node) implements Sudden {}
+    record BitRot(long atMillis, int node) implements OneShot {}
 
     /**
      * Honest nodes begin to write their state in checkpoints, and do so until the run ends. Other faults then meet these
@@ -153,13 +153,13 @@ public sealed interface Fault {
      *
      * @param blocks number of blocks between two checkpoints
      */
-    record Checkpoints(long atMillis, int blocks) implements Sudden {}
+    record Checkpoints(long atMillis, int blocks) implements OneShot {}
 
     /**
      * A node's checkpoint, if it has one, is damaged while the node is down. The next start finds the damage. The operator
      * then moves the database away, and keeps the signing journal.
      */
-    record CheckpointRot(long atMillis, int node, long downMillis) implements Sudden {}
+    record CorruptCheckpoint(long atMillis, int node, long downMillis) implements OneShot {}
 
     /**
      * Nodes run snapshot sync throughout, and prune from this time until the run ends. A scenario has at most one. Without it,
@@ -171,7 +171,7 @@ public sealed interface Fault {
      * @param waitsForValidators whether a node keeps more blocks while a validator lags
      */
     record Pruning(long atMillis, int kept, int snapshotInterval, List<Integer> archives, boolean waitsForValidators)
-            implements Sudden {
+            implements OneShot {
         /** Copies the list. */
         public Pruning {
             archives = List.copyOf(archives);
@@ -179,16 +179,16 @@ public sealed interface Fault {
     }
 
     /** A node's database is deleted, and the node starts from a snapshot of its peers. It keeps its signing journal. */
-    record SnapshotJoin(long atMillis, int node, long downMillis) implements Sudden {}
+    record SnapshotJoin(long atMillis, int node, long downMillis) implements OneShot {}
 
     /** A {@link Crash} whose calls are counted from the start of the node's next snapshot download. */
-    record SyncCrash(long atMillis, int node, int effects, boolean powerLoss, long downMillis) implements Sudden {}
+    record SyncCrash(long atMillis, int node, int effects, boolean powerLoss, long downMillis) implements OneShot {}
 
     /** A node serves snapshots badly: an honest one until the network heals, and never in a Byzantine way. */
-    record SnapshotServerFault(long atMillis, int node, ServerBehavior behavior) implements Sudden {}
+    record SnapshotServerFault(long atMillis, int node, ServerBehavior behavior) implements OneShot {}
 
     /** A node loses its disk with the chain and the signing journal. It starts again with only its keys. */
-    record DiskLost(long atMillis, int node, long downMillis) implements Sudden {}
+    record DiskLost(long atMillis, int node, long downMillis) implements OneShot {}
 
     /** A node is started from an older copy of its whole disk. */
     record StaleCopy(long copiedMillis, long atMillis, int node, long downMillis) implements Fault {
@@ -210,17 +210,17 @@ public sealed interface Fault {
     }
 
     /** A node is moved to an empty disk, into which the exported signing history is imported. */
-    record Moved(long atMillis, int node, long downMillis) implements Sudden {}
+    record Moved(long atMillis, int node, long downMillis) implements OneShot {}
 
     /** A node runs without any connection until a given time. */
     record LateLink(long fromMillis, long untilMillis, int node) implements Lasting {}
 
     /** A client submits many transactions to a node at once. */
-    record Burst(long atMillis, int node, int transactions) implements Sudden {}
+    record Burst(long atMillis, int node, int transactions) implements OneShot {}
 
     /** A validator leaves the set, and asks to join it again later. */
-    record Leave(long atMillis, int node, long awayMillis) implements Sudden {}
+    record Leave(long atMillis, int node, long awayMillis) implements OneShot {}
 
     /** A validator replaces its key. Its node is restarted with the new key as soon as that is in the set. */
-    record Rotation(long atMillis, int node) implements Sudden {}
+    record Rotation(long atMillis, int node) implements OneShot {}
 }

@@ -14,7 +14,7 @@ import java.util.SortedSet;
  * @param conditions state of the network until it heals
  * @param faults injected faults with their times
  * @param views number of views before the network heals
- * @param leastMillis minimum time before the network heals, so that all requested faults end first
+ * @param minMillis minimum time before the network heals, so that all requested faults end first
  * @param busyMicros maximum time that a node is busy with a step; messages that arrive meanwhile share the next step.
  *     With 0 each message has its own step at once
  * @param doppelgangerCheck whether validators listen before their first vote, as they do outside development chains
@@ -28,11 +28,11 @@ public record Scenario(
         ChainSettings chain,
         ClientLoad clientLoad,
         long views,
-        long leastMillis,
+        long minMillis,
         long busyMicros,
         boolean doppelgangerCheck) {
     /** Maximum number of nodes. */
-    public static final int MOST_NODES = 1_000;
+    public static final int MAX_NODES = 1_000;
 
     /** Copies the lists. */
     public Scenario {
@@ -77,11 +77,11 @@ public record Scenario(
 
     /** Whether a node is honest. */
     public boolean isHonest(int node) {
-        return character(node).isEmpty();
+        return byzantine(node).isEmpty();
     }
 
     /** The Byzantine behavior of a node, if it has one. */
-    public Optional<ByzantineValidator> character(int node) {
+    public Optional<ByzantineValidator> byzantine(int node) {
         return faulty.stream().filter(one -> one.node() == node).findFirst();
     }
 
@@ -109,10 +109,10 @@ public record Scenario(
                 stillFaulty.add(faulty.get(i));
             }
         }
-        List<Fault> stillWrong = new ArrayList<>();
+        List<Fault> remainingFaults = new ArrayList<>();
         for (int i = 0; i < faults.size(); i++) {
             if (!parts.contains(faulty.size() + i)) {
-                stillWrong.add(faults.get(i));
+                remainingFaults.add(faults.get(i));
             }
         }
         int last = faulty.size() + faults.size();
@@ -126,11 +126,11 @@ public record Scenario(
                 powers,
                 stillFaulty,
                 milder,
-                stillWrong,
+                remainingFaults,
                 chain,
                 clientLoad,
                 views,
-                leastMillis,
+                minMillis,
                 busyMicros,
                 doppelgangerCheck);
     }
@@ -146,7 +146,7 @@ public record Scenario(
                 chain,
                 clientLoad,
                 views,
-                leastMillis,
+                minMillis,
                 busyMicros,
                 doppelgangerCheck);
     }
@@ -162,7 +162,7 @@ public record Scenario(
                 chain,
                 clientLoad,
                 count,
-                leastMillis,
+                minMillis,
                 busyMicros,
                 doppelgangerCheck);
     }
@@ -178,7 +178,7 @@ public record Scenario(
                 chain,
                 clientLoad,
                 views,
-                leastMillis,
+                minMillis,
                 micros,
                 doppelgangerCheck);
     }
@@ -196,7 +196,7 @@ public record Scenario(
                 signed,
                 clientLoad,
                 views,
-                leastMillis,
+                minMillis,
                 busyMicros,
                 doppelgangerCheck);
     }
@@ -204,6 +204,6 @@ public record Scenario(
     /** This scenario with validators that listen before their first vote. */
     public Scenario withDoppelgangerCheck() {
         return new Scenario(
-                seed, powers, faulty, conditions, faults, chain, clientLoad, views, leastMillis, busyMicros, true);
+                seed, powers, faulty, conditions, faults, chain, clientLoad, views, minMillis, busyMicros, true);
     }
 }

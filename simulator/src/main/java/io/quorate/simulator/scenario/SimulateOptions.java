@@ -30,9 +30,9 @@ public record SimulateOptions(
         int crashes) {
     private static final Pattern SPAN =
             Pattern.compile("(\\d{1,7})(ms|s)?\\.\\.(\\d{1,7})(ms|s)(?::([0-9,]+(?:/[0-9,]+)+))?");
-    private static final long MOST_ROUNDS = 1_000_000;
+    private static final long MAX_ROUNDS = 1_000_000;
     /** All nodes have started by then. An earlier kill would have no effect. */
-    private static final long UP_MILLIS = 50;
+    private static final long STARTUP_MILLIS = 50;
 
     /**
      * Maximum time between the planned time of a kill and the kill itself, which waits for a call to disk or network.
@@ -66,11 +66,11 @@ public record SimulateOptions(
         return new Scenario(
                 seed,
                 allPowers,
-                liars(SeededRandom.of(seed, "liars")),
+                byzantineValidators(SeededRandom.of(seed, "liars")),
                 new Conditions(delays, loss, duplication, 0),
                 faults,
                 ChainSettings.DEVELOPMENT,
-                ClientLoad.LESSON,
+                ClientLoad.DEMO,
                 rounds + 1,
                 faults.stream().mapToLong(SimulateOptions::endMillis).max().orElse(0),
                 0,
@@ -84,9 +84,9 @@ public record SimulateOptions(
     private List<Fault> crashes(SeededRandom random) {
         List<Fault> kills = new ArrayList<>();
         long[] up = new long[nodes];
-        Arrays.fill(up, UP_MILLIS);
+        Arrays.fill(up, STARTUP_MILLIS);
         for (int i = 0; i < crashes; i++) {
-            long drawn = UP_MILLIS + random.below(Math.max(1, rounds * roundMicros() / 1_000));
+            long drawn = STARTUP_MILLIS + random.below(Math.max(1, rounds * roundMicros() / 1_000));
             int node = random.below(nodes);
             Fault.Crash kill = new Fault.Crash(
                     Math.max(drawn, up[node]),
@@ -109,12 +109,12 @@ public record SimulateOptions(
     /** Approximate duration of a round: three message delays. */
     private long roundMicros() {
         long far = delays.kind() == Delays.Kind.REGIONS ? REGION_MICROS : 0;
-        return 3 * (far + (delays.leastMicros() + delays.mostMicros()) / 2);
+        return 3 * (far + (delays.minMicros() + delays.maxMicros()) / 2);
     }
 
     private void check() {
-        if (nodes < 1 || nodes > Scenario.MOST_NODES) {
-            throw new ScenarioException("--nodes " + nodes + ": give a number from 1 to " + Scenario.MOST_NODES);
+        if (nodes < 1 || nodes > Scenario.MAX_NODES) {
+            throw new ScenarioException("--nodes " + nodes + ": give a number from 1 to " + Scenario.MAX_NODES);
         }
         if (faulty < 0) {
             throw new ScenarioException("--faulty " + faulty + ": give a number from 0 to --nodes");
@@ -122,8 +122,8 @@ public record SimulateOptions(
         if (faulty > nodes) {
             throw new ScenarioException("--faulty " + faulty + " is more than --nodes " + nodes);
         }
-        if (rounds < 1 || rounds > MOST_ROUNDS) {
-            throw new ScenarioException("--rounds " + rounds + ": give a number from 1 to " + MOST_ROUNDS);
+        if (rounds < 1 || rounds > MAX_ROUNDS) {
+            throw new ScenarioException("--rounds " + rounds + ": give a number from 1 to " + MAX_ROUNDS);
         }
         if (!powers.isEmpty() && powers.size() != nodes) {
             throw new ScenarioException("--powers names " + powers.size() + " powers for " + nodes + " nodes");
@@ -135,7 +135,7 @@ public record SimulateOptions(
             throw new ScenarioException("--crashes " + crashes + ": give a number from 0 to 10000");
         }
         if (faulty == 0 && !byzantine.isEmpty()) {
-            throw new ScenarioException("--byzantine needs --faulty N: how many nodes are to do it");
+            throw new ScenarioException("--byzantine needs --faulty N: the number of Byzantine nodes");
         }
         if (byzantine.size() > faulty) {
             throw new ScenarioException("--byzantine names " + byzantine.size() + " kinds for --faulty " + faulty
@@ -143,29 +143,30 @@ public record SimulateOptions(
         }
     }
 
-    private List<ByzantineValidator> liars(SeededRandom random) {
-        List<List<CharacterKind>> characters = new ArrayList<>();
+    private List<ByzantineValidator> byzantineValidators(SeededRandom random) {
+        List<List<BehaviorKind>> behaviors = new ArrayList<>();
         for (String names : byzantine) {
-            List<CharacterKind> together = new ArrayList<>();
+            List<BehaviorKind> together = new ArrayList<>();
             for (String name : names.split("\\+", -1)) {
-                together.add(CharacterKind.ofLabel(name.strip())
+                together.add(BehaviorKind.ofLabel(name.strip())
                         .orElseThrow(() -> new ScenarioException("--byzantine " + name.strip()
-                                + ": unknown; give some of " + String.join(", ", CharacterKind.labels()))));
+                                + ": unknown; give some of " + String.join(", ", BehaviorKind.labels()))));
             }
-            characters.add(together);
+            behaviors.add(together);
         }
-        if (characters.isEmpty()) {
-            characters.add(List.of(CharacterKind.EQUIVOCATE));
+        if (behaviors.isEmpty()) {
+            behaviors.add(List.of(BehaviorKind.EQUIVOCATE));
         }
         TreeSet<Integer> chosen = new TreeSet<>();
         while (chosen.size() < faulty) {
             chosen.add(random.below(nodes));
         }
-        List<ByzantineValidator> liars = new ArrayList<>();
+        List<ByzantineValidator> byzantineValidators = new ArrayList<>();
         for (int node : chosen) {
-            liars.add(new ByzantineValidator(node, characters.get(liars.size() % characters.size())));
+            byzantineValidators.add(
+                    new ByzantineValidator(node, behaviors.get(byzantineValidators.size() % behaviors.size())));
         }
-        return liars;
+        return byzantineValidators;
     }
 
     private Fault partition(String text, SeededRandom random) {

@@ -48,13 +48,13 @@ public final class SeededRandom {
     }
 
     /** From the first to the second, both included. */
-    public long between(long least, long most) {
-        return least + below(most - least + 1);
+    public long between(long min, long max) {
+        return min + below(max - min + 1);
     }
 
     /** From the first to the second, both included. */
-    public int between(int least, int most) {
-        return (int) between((long) least, (long) most);
+    public int between(int min, int max) {
+        return (int) between((long) min, (long) max);
     }
 
     /** From 0 to below 1. */

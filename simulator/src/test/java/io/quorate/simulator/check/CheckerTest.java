@@ -43,7 +43,7 @@ class CheckerTest {
     private static final int LIAR = 3;
     private static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[] {7}));
     private static final Hash ROOT = MerkleTree.root(List.of());
-    private static final ValidatorIndex PLACE = new ValidatorIndex(LIAR);
+    private static final ValidatorIndex INDEX = new ValidatorIndex(LIAR);
 
     private final Checker checker =
             new Checker(genesis(), LIAR + 1, node -> node != LIAR, transaction -> true, transaction -> false);
@@ -194,7 +194,7 @@ class CheckerTest {
                     checker.finalized(1, other, List.of());
                     checker.finalized(1, block(2, other.id(), 2_002), List.of());
                     checker.stopped(2, new IllegalStateException("this contradicts what is final"));
-                    checker.charged(0, 1, "a signature of a validator of another chain's set");
+                    checker.penalized(0, 1, "a signature of a validator of another chain's set");
                     checker.led(Round.of(2, 1), 0);
                     checker.invalid(1, Round.of(2, 1), other, "somebody else leads");
                 })
@@ -208,21 +208,23 @@ class CheckerTest {
         assertBroken(Invariant.PERSIST_BEFORE_SEND, () -> checker.sent(0, nullifies(3), false));
         checker.sent(1, finalizes(3, 1), true);
         assertBroken(Invariant.HONEST_SIGNING, () -> checker.sent(1, nullifies(3), true));
-        assertBroken(Invariant.RESTS_ON_DURABLE, () -> checker.sentOn(1, nullifies(3), Optional.of("a certificate")));
+        assertBroken(
+                Invariant.DURABLE_PREREQUISITES,
+                () -> checker.checkPrerequisites(1, nullifies(3), Optional.of("a certificate")));
         assertBroken(Invariant.RUNNING, () -> checker.stopped(0, new IndexOutOfBoundsException("a bug")));
         checker.finalized(2, block(1, id(0), 2_000), List.of());
         checker.restarting(2, Height.ZERO);
         assertBroken(Invariant.DURABILITY, () -> checker.restarted(2, Height.ZERO));
         checker.entered(2, Round.of(1, 9));
-        assertBroken(Invariant.MONOTONE, () -> checker.entered(2, Round.of(1, 9)));
+        assertBroken(Invariant.MONOTONICITY, () -> checker.entered(2, Round.of(1, 9)));
     }
 
     // ---- pace
 
     @Test
     void nullifyingAViewOnAFastHonestNetworkIsAViolation() {
-        assertThatCode(() -> checker.gaveUp(0, nullifies(3), false)).doesNotThrowAnyException();
-        assertBroken(Invariant.PACE, () -> checker.gaveUp(0, nullifies(3), true));
+        assertThatCode(() -> checker.nullified(0, nullifies(3), false)).doesNotThrowAnyException();
+        assertBroken(Invariant.NO_SPURIOUS_TIMEOUT, () -> checker.nullified(0, nullifies(3), true));
     }
 
     /** Soak seed 1000106: the leader had listened until the view before. */
@@ -230,10 +232,10 @@ class CheckerTest {
     void skippingALeaderThatHasJustComeBackIsNoViolation() {
         checker.led(Round.of(1, 14), 2);
         checker.sent(2, nullifies(13), true);
-        assertThatCode(() -> checker.gaveUp(0, nullifies(14), true)).doesNotThrowAnyException();
+        assertThatCode(() -> checker.nullified(0, nullifies(14), true)).doesNotThrowAnyException();
 
         checker.sent(2, nullifies(5), true);
-        assertBroken(Invariant.PACE, () -> checker.gaveUp(0, nullifies(14), true));
+        assertBroken(Invariant.NO_SPURIOUS_TIMEOUT, () -> checker.nullified(0, nullifies(14), true));
     }
 
     @Test
@@ -251,7 +253,7 @@ class CheckerTest {
     }
 
     private void heard(Subject subject) {
-        checker.heard(0, subject, PLACE);
+        checker.received(0, subject, INDEX);
         checker.stepped(0);
     }
 
@@ -266,7 +268,7 @@ class CheckerTest {
 
         heard(notarizes(5, 2));
         assertThat(firstMissing())
-                .contains(new Offence(Epoch.ZERO.next(), PLACE, Misbehaviour.EQUIVOCATION, View.ZERO));
+                .contains(new Offence(Epoch.ZERO.next(), INDEX, Misbehaviour.EQUIVOCATION, View.ZERO));
         assertThat(checker.firstNotHeld(offence -> true)).isEmpty();
     }
 
@@ -302,12 +304,12 @@ class CheckerTest {
     @Test
     void onlyVotesWithinTheWindowMustBeHandled() {
         checker.entered(0, Round.of(1, 5));
-        assertThat(checker.mustHear(0, Round.of(1, 60))).isTrue();
-        assertThat(checker.mustHear(0, Round.of(1, 70))).isFalse();
-        assertThat(checker.mustHear(0, Round.of(2, 5))).isFalse();
+        assertThat(checker.mustAccept(0, Round.of(1, 60))).isTrue();
+        assertThat(checker.mustAccept(0, Round.of(1, 70))).isFalse();
+        assertThat(checker.mustAccept(0, Round.of(2, 5))).isFalse();
         checker.entered(0, Round.of(2, 1));
-        assertThat(checker.mustHear(0, Round.of(1, 6))).isTrue();
+        assertThat(checker.mustAccept(0, Round.of(1, 6))).isTrue();
         checker.entered(0, Round.of(3, 1));
-        assertThat(checker.mustHear(0, Round.of(1, 6))).isFalse();
+        assertThat(checker.mustAccept(0, Round.of(1, 6))).isFalse();
     }
 }

@@ -33,7 +33,7 @@ class ReplicaBoundsTest {
     private static final Hash ROOT = Sha256.hash(new byte[] {1});
 
     private static boolean isBroken(int pending, long bytes, long blocks, List<Evidence> evidence, ViewHoldings view) {
-        return ReplicaBounds.broken(
+        return ReplicaBounds.violation(
                         new ReplicaBounds.Held(HERE, pending, bytes, blocks, evidence, List.of(view)), MEMPOOL)
                 .isPresent();
     }

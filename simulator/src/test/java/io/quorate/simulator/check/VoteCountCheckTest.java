@@ -113,13 +113,13 @@ class VoteCountCheckTest {
     void aVoteOnAClosedDecisionIsFound() {
         done(ann, cast("a", "yes"), voted(1, Optional.of("yes")));
         assertThatThrownBy(() -> done(ben, cast("b", "no"), voted(2, Optional.of("no"))))
-                .hasMessageContaining("which is decided");
+                .hasMessageContaining("counted after the decision");
     }
 
     @Test
     void aResultThatNobodyVotedForIsFound() {
         assertThatThrownBy(() -> done(ann, cast("a", "yes"), voted(1, Optional.of("no"))))
-                .hasMessageContaining("as nobody voted");
+                .hasMessageContaining("that nobody voted for");
     }
 
     @Test
@@ -137,11 +137,11 @@ class VoteCountCheckTest {
         done(ann, new QuorumOperation.CommitBallot("a", "tea", commitment), new QuorumResult.Committed("tea", 1));
         assertThatThrownBy(() -> done(
                         ann, new QuorumOperation.RevealBallot("a", "tea", "no", NONCE), voted(1, Optional.empty())))
-                .hasMessageContaining("did not commit itself to");
+                .hasMessageContaining("does not match its commitment");
         assertThatThrownBy(() -> done(
                         ann,
                         new QuorumOperation.CommitBallot("a", "tea", commitment),
                         new QuorumResult.Committed("tea", 2)))
-                .hasMessageContaining("commits itself twice");
+                .hasMessageContaining("commits twice");
     }
 }

@@ -19,17 +19,17 @@ class ClockTest {
     @Test
     void anAccurateClockShowsTheTimeAndLeavesTimersUnchanged() {
         assertThat(millisAt(2 * SECOND)).isEqualTo(3_000);
-        assertThat(clock.takes(Duration.ofMillis(250))).isEqualTo(250_000);
+        assertThat(clock.realMicros(Duration.ofMillis(250))).isEqualTo(250_000);
     }
 
     @Test
     void driftAffectsShortDurationsToo() {
         clock.drift(FAST, 0);
         assertThat(millisAt(SECOND / 2)).isEqualTo(1_525);
-        assertThat(clock.takes(Duration.ofMillis(105))).isEqualTo(100_000);
-        assertThat(clock.takes(Duration.ofSeconds(21))).isEqualTo(20 * SECOND);
+        assertThat(clock.realMicros(Duration.ofMillis(105))).isEqualTo(100_000);
+        assertThat(clock.realMicros(Duration.ofSeconds(21))).isEqualTo(20 * SECOND);
         clock.drift(-FAST, 0);
-        assertThat(clock.takes(Duration.ofMillis(95))).isEqualTo(100_000);
+        assertThat(clock.realMicros(Duration.ofMillis(95))).isEqualTo(100_000);
     }
 
     @Test

@@ -113,21 +113,21 @@ class DuplicateKeyTest {
     /** Only a stranger may hold what it signed in that view, and would prove a second proposal to be an equivocation. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void aValidatorWithoutItsJournalLeavesTheViewInWhichAllStoppedToTheOthers(int forgetful) {
+    void aValidatorWithoutItsJournalLeavesTheViewInWhichAllStoppedToTheOthers(int journalLost) {
         Cluster cluster = new Cluster(7, 1, 1, 1, 1).startAll();
         cluster.runUntil(Duration.ofSeconds(10), () -> cluster.lowestHeight() >= 3);
-        Round stopped = cluster.replica(forgetful).snapshot().round();
+        Round stopped = cluster.replica(journalLost).snapshot().round();
         cluster.stop(0, 1, 2, 3);
         cluster.world.machines().forEach(node -> node.configure(config -> config.withDoppelgangerCheck(true)));
-        cluster.node(forgetful).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
-        int before = cluster.votes(forgetful).size();
+        cluster.node(journalLost).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        int before = cluster.votes(journalLost).size();
 
         cluster.start(IntStream.range(0, 4).toArray());
         cluster.runUntil(
                 Duration.ofMinutes(1),
-                () -> signing(cluster, forgetful) == SigningState.SIGNING && cluster.lowestHeight() >= 8);
+                () -> signing(cluster, journalLost) == SigningState.SIGNING && cluster.lowestHeight() >= 8);
 
-        assertThat(cluster.votes(forgetful).stream().skip(before))
+        assertThat(cluster.votes(journalLost).stream().skip(before))
                 .isNotEmpty()
                 .allMatch(vote -> vote.round().isAfter(stopped));
     }
@@ -136,8 +136,8 @@ class DuplicateKeyTest {
     @Test
     void twoValidatorsThatLoseTheirDisksInTurnAreNotAccused() {
         Cluster cluster = new Cluster(Cluster.scenario(9, "1..5ms", 0, 3_600_000, 1, 1, 1, 1)).startAll();
-        for (int forgetful = 0; forgetful < 2; forgetful++) {
-            loseDiskInAnOpenView(cluster, forgetful);
+        for (int journalLost = 0; journalLost < 2; journalLost++) {
+            loseDiskInAnOpenView(cluster, journalLost);
         }
     }
 
@@ -149,19 +149,20 @@ class DuplicateKeyTest {
     }
 
     /** Two of four give up a view, which stays open. Then one of them loses its disk, and must get that vote back. */
-    private static void loseDiskInAnOpenView(Cluster cluster, int forgetful) {
+    private static void loseDiskInAnOpenView(Cluster cluster, int journalLost) {
         cluster.runFor(Duration.ofSeconds(5));
         cluster.stop(2, 3);
         cluster.runFor(Duration.ofSeconds(10));
-        Subject nullify = Subject.nullify(cluster.replica(forgetful).snapshot().round());
-        assertThat(cluster.votes(forgetful)).contains(nullify);
+        Subject nullify =
+                Subject.nullify(cluster.replica(journalLost).snapshot().round());
+        assertThat(cluster.votes(journalLost)).contains(nullify);
         long height = cluster.lowestHeight();
 
-        cluster.stop(forgetful);
-        cluster.node(forgetful).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
-        cluster.start(forgetful).runFor(Duration.ofSeconds(10));
-        assertThat(signing(cluster, forgetful)).isEqualTo(SigningState.ASKING);
-        assertThat(cluster.node(forgetful).journal().votes()).contains(nullify);
+        cluster.stop(journalLost);
+        cluster.node(journalLost).replaceDisk(Duration.ofMillis(1), "loses its disk", DiskCopy.EMPTY);
+        cluster.start(journalLost).runFor(Duration.ofSeconds(10));
+        assertThat(signing(cluster, journalLost)).isEqualTo(SigningState.ASKING);
+        assertThat(cluster.node(journalLost).journal().votes()).contains(nullify);
 
         cluster.start(2).runUntil(Duration.ofMinutes(1), () -> cluster.lowestHeight() > height + 3);
         cluster.start(3);

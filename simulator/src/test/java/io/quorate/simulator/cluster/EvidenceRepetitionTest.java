@@ -12,9 +12,9 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -35,7 +35,7 @@ class EvidenceRepetitionTest {
         Cluster cluster = new Cluster(new Scenario(
                 7,
                 Collections.nCopies(7, 1L),
-                List.of(new ByzantineValidator(LIAR, List.of(CharacterKind.SILENT))),
+                List.of(new ByzantineValidator(LIAR, List.of(BehaviorKind.SILENT))),
                 Conditions.healthy(Delays.parse("1..5ms")),
                 List.of(),
                 ChainSettings.DEVELOPMENT,

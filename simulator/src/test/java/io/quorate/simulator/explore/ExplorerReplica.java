@@ -139,7 +139,7 @@ final class ExplorerReplica implements Network, Observer {
 
     private void reportCertificates() {
         for (Certificate certificate : newCertificates) {
-            checker.weigh(validator, certificate, explorerChain.set);
+            checker.checkQuorum(validator, certificate, explorerChain.set);
             certified.accept(certificate);
         }
         newCertificates.clear();
@@ -202,7 +202,7 @@ final class ExplorerReplica implements Network, Observer {
         store.restore(oldBlocks);
         if (honest) {
             olderThanDisk = checker.sentBy(validator);
-            checker.isBackAt(validator, store.height());
+            checker.rolledBack(validator, store.height());
         }
         wait(Duration.ofMillis(100));
         asks = true;
@@ -247,7 +247,7 @@ final class ExplorerReplica implements Network, Observer {
                                             && !one.subject().round().isAfter(held.round()));
                     checker.sent(validator, one.subject(), relayed || journal.isDurable(one.subject()));
                     if (!old) {
-                        checker.sentOn(validator, one.subject(), votePrerequisites.lacking(one.subject()));
+                        checker.checkPrerequisites(validator, one.subject(), votePrerequisites.lacking(one.subject()));
                     }
                 });
     }

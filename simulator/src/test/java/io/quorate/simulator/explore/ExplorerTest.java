@@ -40,8 +40,8 @@ class ExplorerTest {
                 ExplorerBounds.views(2).liar(1, 1).crash(AROUND_A_STEP).detail(SETTLING)),
         TWO_VIEWS_AND_A_CRASH(ExplorerBounds.views(2).crash(AROUND_A_STEP).detail(SETTLING)),
         THREE_VIEWS_OF_ONE_BLOCK(ExplorerBounds.views(3).liar(1, 1).detail(SETTLING)),
-        THE_SECOND_LEADER_LIES(ExplorerBounds.views(2).liar(2, 1)),
-        THE_SECOND_LEADER_LIES_AND_A_CRASH(
+        A_BYZANTINE_SECOND_LEADER(ExplorerBounds.views(2).liar(2, 1)),
+        A_BYZANTINE_SECOND_LEADER_AND_A_CRASH(
                 ExplorerBounds.views(2).liar(2, 1).crash(AROUND_A_STEP).detail(SETTLING)),
         THE_SECOND_LEADER_PROPOSES_TWICE(ExplorerBounds.views(2).liar(2, 2)),
         THE_SECOND_LEADER_NAMES_TWO_PARENTS(ExplorerBounds.views(2).liar(2, 3)),
@@ -142,13 +142,13 @@ class ExplorerTest {
         "NOTARIZES_AFTER_NULLIFY, ONE_VIEW",
         "FINALIZES_AFTER_NULLIFY, ONE_VIEW",
         "QUORUM_BY_COUNT, UNEQUAL_POWERS_VOTE_BY_VOTE",
-        "NULLIFICATIONS_FORGOTTEN, THE_SECOND_LEADER_LIES",
+        "NULLIFICATIONS_FORGOTTEN, A_BYZANTINE_SECOND_LEADER",
         "PARENT_UNCHECKED, THE_SECOND_LEADER_NAMES_TWO_PARENTS",
         "PROPOSES_ON_THE_LAST_BLOCK, THE_LAST_BLOCK_TWICE",
         "BODY_UNCHECKED, MANGLED_BODIES",
         "SIGNS_WITHOUT_ASKING, A_LOST_DISK_AND_AN_HONEST_LEADER",
-        "TOLD_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
-        "FINAL_ONLY_AFTER_ALL_IS_BACK, A_RESTART_IN_THE_NEXT_EPOCH"
+        "REPORTED_VOTES_IGNORED, A_LOST_DISK_AND_AN_HONEST_LEADER",
+        "NO_FINALITY_DURING_RECOVERY, A_RESTART_IN_THE_NEXT_EPOCH"
     })
     @Tag("full")
     void aPlantedBugIsFound(PlantedBug bug, Instance instance) {

@@ -123,7 +123,7 @@ final class PossibleInputs {
         return of.kind() == VoteKind.NULLIFY
                 || (of.kind() == VoteKind.NOTARIZE
                         && validator == statements.liar
-                        && (replicaState.known() & statements.lies()) == 0
+                        && (replicaState.known() & statements.byzantineStatements()) == 0
                         && (replicaState.votes() & statements.proposedIn(of.round())) == 0);
     }
 
@@ -168,7 +168,7 @@ final class PossibleInputs {
                     edges,
                     replicaState,
                     new Transition(vote, validator == first ? bit : 0, validator == second ? bit : 0, 0, false));
-        } else if ((statements.lies() & bit) != 0) {
+        } else if ((statements.byzantineStatements() & bit) != 0) {
             add(
                     edges,
                     replicaState,

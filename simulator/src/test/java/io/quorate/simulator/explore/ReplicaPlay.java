@@ -235,7 +235,7 @@ final class ReplicaPlay {
 
     private Violation wentBackwards(Round before) {
         return new Violation(
-                Invariant.MONOTONE,
+                Invariant.MONOTONICITY,
                 "node " + number + " was in round " + before + ", and is in round " + explorerReplica.round()
                         + " after a restart");
     }

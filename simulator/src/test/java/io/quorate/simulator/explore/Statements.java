@@ -42,7 +42,7 @@ final class Statements {
     /** For each Byzantine proposal on an honest block, the proposal of that block. */
     private final Map<Integer, Integer> parentProposals = new TreeMap<>();
     /** The subjects that the Byzantine validator signs without anybody else. */
-    private long lies;
+    private long byzantineStatements;
 
     Statements(ExplorerChain explorerChain, ExplorerBounds explorerBounds) {
         this.explorerChain = explorerChain;
@@ -54,37 +54,37 @@ final class Statements {
             for (int i = 0;
                     i < explorerBounds.blocks();
                     i++, block = first(block.header().time())) {
-                lie(block, View.ZERO);
+                proposeByzantine(block, View.ZERO);
             }
         } else if (explorerBounds.liarView() <= explorerBounds.views()) {
-            lie(first(BlockTime.EPOCH), View.ZERO);
+            proposeByzantine(first(BlockTime.EPOCH), View.ZERO);
             if (explorerBounds.blocks() > 2) {
                 // The header names genesis as parent, but the vote names a view in which another block was proposed.
-                lie(first(BlockTime.EPOCH), View.ZERO.next());
+                proposeByzantine(first(BlockTime.EPOCH), View.ZERO.next());
             }
         }
         for (long view = 1; view <= explorerBounds.views(); view++) {
-            lies |= bit(number(Subject.nullify(Round.of(1, view))));
+            byzantineStatements |= bit(number(Subject.nullify(Round.of(1, view))));
         }
         for (long view = 1; view <= explorerBounds.viewsAfter(); view++) {
-            lies |= bit(number(Subject.nullify(Round.of(2, view))));
+            byzantineStatements |= bit(number(Subject.nullify(Round.of(2, view))));
         }
     }
 
-    private int lie(Block block, View parentView) {
+    private int proposeByzantine(Block block, View parentView) {
         Subject notarize = Subject.notarize(Round.of(1, explorerBounds.liarView()), parentView, block.id());
         int number = propose(block, notarize, liar);
-        lies |= bit(number) | bit(number(notarize.as(VoteKind.FINALIZE)));
+        byzantineStatements |= bit(number) | bit(number(notarize.as(VoteKind.FINALIZE)));
         return number;
     }
 
     /** Adds a proposal of a Byzantine leader on the block of an earlier honest leader. */
-    private void lieAfter(int first) {
+    private void proposeByzantineAfter(int first) {
         View view = subjects.get(first).view();
         Block parent = block(subjects.get(first));
         if (explorerBounds.blocks() > 1) {
             parentProposals.put(
-                    lie(
+                    proposeByzantine(
                             explorerChain
                                     .makeOn(parent, parent.header().time(), liar)
                                     .block(),
@@ -143,7 +143,7 @@ final class Statements {
         int number =
                 propose(proposal.block(), subject, proposal.vote().validator().number());
         if (isNew && subject.round().equals(Round.of(1, 1)) && explorerBounds.liarView() <= explorerBounds.views()) {
-            lieAfter(number);
+            proposeByzantineAfter(number);
         }
         return number;
     }
@@ -209,13 +209,13 @@ final class Statements {
         return proposed.containsKey(subjects.get(number));
     }
 
-    long lies() {
-        return lies;
+    long byzantineStatements() {
+        return byzantineStatements;
     }
 
     /** The proposals that must have been sent before this one can arrive. An honest proposal needs itself. */
     long needs(int number) {
-        if ((lies & bit(number)) == 0) {
+        if ((byzantineStatements & bit(number)) == 0) {
             return bit(number);
         }
         Integer below = parentProposals.get(number);

@@ -3,8 +3,8 @@ package io.quorate.simulator.planted;
 import static io.quorate.simulator.planted.MethodRewrite.advise;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.simulator.BeyondToleranceScenarios;
 import io.quorate.simulator.Simulation;
-import io.quorate.simulator.TooManyLiars;
 import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunResult;
@@ -21,14 +21,14 @@ class BeyondTolerancePlantedTest {
     void anHonestValidatorAccusedByForgedVotesIsReported() {
         with(
                 PlantedBug.VOTES_WITHOUT_SIGNATURES.plant(),
-                () -> assertHonestNamed(Simulation.run(TooManyLiars.scenario(7, 3, "frame", 20, 1))));
+                () -> assertHonestNamed(Simulation.run(BeyondToleranceScenarios.scenario(7, 3, "frame", 20, 1))));
     }
 
     @Test
     @Tag("full")
     void anHonestValidatorPunishedOnChainIsReported() {
         with(PlantedBug.ANOTHER_PUNISHED.plant(), () -> {
-            RunResult runResult = Simulation.run(TooManyLiars.scenario(5, 2, "equivocate", 20, 1));
+            RunResult runResult = Simulation.run(BeyondToleranceScenarios.scenario(5, 2, "equivocate", 20, 1));
             assertThat(runResult.violation().map(Violation::invariant)).contains(Invariant.HONEST_ACCUSED);
             assertThat(runResult.punished()).anyMatch(runResult.scenario()::isHonest);
         });
@@ -40,7 +40,7 @@ class BeyondTolerancePlantedTest {
         with(
                 PlantedBug.plant(
                         advise("protocol.evidence.Forensics$Report", "implicatesOneThird", PlantedAdvice.No.class)),
-                () -> assertThat(TooManyLiars.forks()
+                () -> assertThat(BeyondToleranceScenarios.forks()
                                 .map(Simulation::run)
                                 .map(RunResult::violation)
                                 .flatMap(Optional::stream)

@@ -22,13 +22,13 @@ public enum PlantedBug {
             "a quorum is one unit of power less",
             advise("protocol.types.VotingPower", "isQuorumOf", PlantedAdvice.Less.class)),
     QUORUM_BY_COUNT(
-            "a quorum counts heads, not power",
+            "a quorum counts validators, not power",
             advise("protocol.types.ValidatorSet", "isQuorum", PlantedAdvice.ByCount.class)),
     NO_SYNC(
-            "votes leave without a sync of the journal",
+            "votes are sent without a sync of the journal",
             leaveOut("protocol.replica.ConsensusEffects", "sync", "protocol.port.SigningJournal", "sync")),
     SENT_BEFORE_SYNC(
-            "votes leave before the sync of the journal",
+            "votes are sent before the sync of the journal",
             advise("protocol.replica.Outbox", "broadcast", PlantedAdvice.AtOnce.class)),
     VOTES_FORGOTTEN(
             "a restart forgets what was signed",
@@ -55,8 +55,8 @@ public enum PlantedBug {
             "a view that it nullified is finalized",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent"),
             advise("protocol.safety.SafetyRules", "refuse", PlantedAdvice.Nothing.class)),
-    FIRST_LOCK_ONLY_IN_THE_JOURNAL(
-            "whether it nullified is asked of the history alone",
+    NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES(
+            "only the voting history is asked whether a view was nullified",
             leaveOut("protocol.consensus.Voter", "mayFinalize", "protocol.consensus.ViewState", "sent")),
     NULLIFICATIONS_FORGOTTEN(
             "views between parent and view need not be nullified",
@@ -133,17 +133,17 @@ public enum PlantedBug {
             "a timer of an old view acts on the current one",
             replace("protocol.consensus.Consensus", "onTimer", "protocol.types.Round", "equals", "yes")),
     LIVE_LEADERS_SKIPPED(
-            "a leader that was heard is skipped like a dead one",
+            "an active leader is skipped like a dead one",
             advise("protocol.consensus.ActivityTracker", "isSilent", PlantedAdvice.Yes.class)),
     RELAY_OFF("certificates are not passed on", advise("protocol.gossip.Relay", "forward", PlantedAdvice.Skip.class)),
     FETCH_OFF(
-            "nothing that is missing is asked for",
+            "missing blocks and certificates are not requested",
             advise("protocol.gossip.Fetcher", "sendRequest", PlantedAdvice.Skip.class)),
     STANDSTILL_OFF(
-            "nothing is said again when nothing becomes final",
+            "nothing is sent again while no block becomes final",
             advise("protocol.gossip.Standstill", "onTick", PlantedAdvice.Skip.class)),
-    FINAL_ONLY_AFTER_ALL_IS_BACK(
-            "a restart makes nothing final before it took all back, so that it drops what is of the next epoch",
+    NO_FINALITY_DURING_RECOVERY(
+            "a restart finalizes nothing while it reads the journal, so it drops the entries of the next epoch",
             leaveOut("protocol.consensus.Consensus", "restore", "protocol.consensus.Consensus", "progress")),
     VOTES_NOT_SENT_AGAIN(
             "a restart does not send the stored votes again",
@@ -153,39 +153,39 @@ public enum PlantedBug {
             advise("protocol.consensus.EquivocationDetector", "report", PlantedAdvice.Skip.class)),
     EVIDENCE_NOT_KEPT(
             "evidence is not pooled", advise("protocol.evidence.EvidencePool", "add", PlantedAdvice.Skip.class)),
-    EVIDENCE_NOT_TOLD(
-            "evidence is told to nobody",
+    EVIDENCE_NOT_GOSSIPED(
+            "evidence is sent to no peer",
             advise("protocol.replica.EvidenceGossip", "gossip", PlantedAdvice.Skip.class)),
     EVIDENCE_NOT_SUBMITTED(
-            "evidence is pooled and told, and never put into a block",
+            "evidence is pooled and sent, but never put into a block",
             advise("protocol.evidence.EvidencePool", "due", PlantedAdvice.None.class)),
     PENALTIES_NOT_RECORDED(
             "a penalty is taken and not recorded",
             advise("chain.slashing.SlashRecords", "add", PlantedAdvice.Skip.class)),
     PUNISHED_AND_NOT_JAILED(
-            "who is punished stays in the set",
+            "a punished validator stays in the set",
             advise("chain.staking.ValidatorAccount", "jailedIn", PlantedAdvice.Unchanged.class)),
     PUNISHED_AGAIN(
             "a fault that is punished is punished again",
             advise("chain.slashing.EvidenceRules", "isPunished", PlantedAdvice.No.class)),
     ANOTHER_PUNISHED(
-            "not who is guilty is punished, but the next of the set",
+            "the next validator of the set is punished instead of the guilty one",
             advise("chain.slashing.EvidenceRules$Punishment", "slash", PlantedAdvice.Another.class)),
     COMPARES_NOTHING(
-            "a value is set whatever was expected to be there",
+            "a value is written even if the key does not have the expected value",
             advise("ledger.values.KvModule", "matches", PlantedAdvice.Yes.class)),
     VOTES_COUNT_AGAIN(
             "a second vote of an instance counts",
             advise("ledger.quorum.VoteRules", "hasVoted", PlantedAdvice.No.class)),
     SIGNS_WITHOUT_ASKING(
-            "a validator signs before others have told it what it signed",
+            "a validator signs before others have sent it its earlier votes",
             advise("protocol.replica.StartupGuard", "hasEnoughAnswers", PlantedAdvice.Yes.class)),
-    TOLD_VOTES_IGNORED(
-            "what others tell a validator of its votes is ignored",
+    REPORTED_VOTES_IGNORED(
+            "a validator ignores its earlier votes that others send it",
             leaveOut("protocol.replica.KeyGuard", "onResponse", "protocol.replica.ConsensusEffects", "adopt"),
             leaveOut("protocol.replica.KeyGuard", "onVote", "protocol.replica.ConsensusEffects", "adopt")),
-    TOLD_VOTES_NOT_WRITTEN(
-            "what others tell a validator of its votes is not written down",
+    REPORTED_VOTES_NOT_JOURNALED(
+            "a validator does not journal its earlier votes that others send it",
             leaveOut("protocol.replica.ConsensusEffects", "adopt", "protocol.port.SigningJournal", "append")),
     MEMPOOL_WITHOUT_LIMIT(
             "a mempool is never full",

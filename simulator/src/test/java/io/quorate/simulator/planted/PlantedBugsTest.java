@@ -10,9 +10,9 @@ import io.quorate.simulator.check.Invariant;
 import io.quorate.simulator.check.Violation;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.fleet.RandomMix;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -44,39 +44,39 @@ class PlantedBugsTest {
             entry(PlantedBug.QUORUM_BY_COUNT, new Catch(Invariant.QUORUM, 1)),
             entry(PlantedBug.NO_SYNC, new Catch(Invariant.PERSIST_BEFORE_SEND, 0)),
             entry(PlantedBug.SENT_BEFORE_SYNC, new Catch(Invariant.PERSIST_BEFORE_SEND, 0)),
-            entry(PlantedBug.VOTES_FORGOTTEN, new Catch(Invariant.SAID_AGAIN, 1)),
+            entry(PlantedBug.VOTES_FORGOTTEN, new Catch(Invariant.RETRANSMISSION, 1)),
             entry(PlantedBug.CERTIFICATES_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.BLOCKS_FORGOTTEN, new Catch(Invariant.DURABILITY, 20)),
             entry(PlantedBug.NOTARIZES_TWICE, new Catch(Invariant.HONEST_SIGNING, 4)),
             entry(PlantedBug.NOTARIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 0)),
             entry(PlantedBug.FINALIZES_AFTER_NULLIFY, new Catch(Invariant.HONEST_SIGNING, 8)),
-            entry(PlantedBug.FIRST_LOCK_ONLY_IN_THE_JOURNAL, new Catch(Invariant.HONEST_SIGNING, 8)),
-            entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.RESTS_ON_DURABLE, 6)),
+            entry(PlantedBug.NULLIFY_CHECKED_ONLY_BY_SAFETY_RULES, new Catch(Invariant.HONEST_SIGNING, 8)),
+            entry(PlantedBug.NULLIFICATIONS_FORGOTTEN, new Catch(Invariant.DURABLE_PREREQUISITES, 6)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_POWER, new Catch(Invariant.QUORUM, 37)),
             entry(PlantedBug.CERTIFICATES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_SIGNING, 14)),
             entry(PlantedBug.VOTES_WITHOUT_SIGNATURES, new Catch(Invariant.HONEST_ACCUSED, 0)),
             entry(PlantedBug.CERTIFICATES_OF_OTHER_EPOCHS, new Catch(Invariant.HONEST_SIGNING, 3)),
             entry(PlantedBug.RESULTS_UNCHECKED, new Catch(Invariant.EQUAL_STATES, 3)),
             entry(PlantedBug.VOTES_WITHOUT_EXECUTION, new Catch(Invariant.RUNNING, 3)),
-            entry(PlantedBug.CERTIFICATES_NOT_KEPT, new Catch(Invariant.RESTS_ON_DURABLE, 0)),
-            entry(PlantedBug.BLOCKS_NOT_KEPT, new Catch(Invariant.RESTS_ON_DURABLE, 0)),
-            entry(PlantedBug.JOURNAL_CUT_TOO_EARLY, new Catch(Invariant.RESTS_ON_DURABLE, 91)),
+            entry(PlantedBug.CERTIFICATES_NOT_KEPT, new Catch(Invariant.DURABLE_PREREQUISITES, 0)),
+            entry(PlantedBug.BLOCKS_NOT_KEPT, new Catch(Invariant.DURABLE_PREREQUISITES, 0)),
+            entry(PlantedBug.JOURNAL_CUT_TOO_EARLY, new Catch(Invariant.DURABLE_PREREQUISITES, 91)),
             entry(PlantedBug.EXECUTES_AGAIN, new Catch(Invariant.VALIDITY, 1)),
             entry(PlantedBug.BODY_UNCHECKED, new Catch(Invariant.HONEST_PROPOSAL, 12)),
             entry(PlantedBug.PROPOSES_ON_THE_LAST_BLOCK, new Catch(Invariant.HONEST_PROPOSAL, 6)),
             entry(PlantedBug.LAST_BLOCK_HAS_CHILDREN, new Catch(Invariant.VALIDITY, 8)),
-            entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONE, 0)),
+            entry(PlantedBug.VIEWS_GO_BACK, new Catch(Invariant.MONOTONICITY, 0)),
             entry(PlantedBug.TIMERS_DO_NOT_GROW, new Catch(Invariant.LIVENESS, 98)),
             entry(PlantedBug.STALE_TIMERS, new Catch(Invariant.LIVENESS, 19)),
             entry(PlantedBug.LIVE_LEADERS_SKIPPED, new Catch(Invariant.LIVENESS, 3)),
-            entry(PlantedBug.RELAY_OFF, new Catch(Invariant.SPREAD, 11)),
-            entry(PlantedBug.FETCH_OFF, new Catch(Invariant.SPREAD, 69)),
-            entry(PlantedBug.STANDSTILL_OFF, new Catch(Invariant.SAID_AGAIN, 26)),
-            entry(PlantedBug.FINAL_ONLY_AFTER_ALL_IS_BACK, new Catch(Invariant.DURABILITY, 287)),
-            entry(PlantedBug.VOTES_NOT_SENT_AGAIN, new Catch(Invariant.SAID_AGAIN, 1)),
+            entry(PlantedBug.RELAY_OFF, new Catch(Invariant.PROPAGATION, 11)),
+            entry(PlantedBug.FETCH_OFF, new Catch(Invariant.PROPAGATION, 69)),
+            entry(PlantedBug.STANDSTILL_OFF, new Catch(Invariant.RETRANSMISSION, 26)),
+            entry(PlantedBug.NO_FINALITY_DURING_RECOVERY, new Catch(Invariant.DURABILITY, 287)),
+            entry(PlantedBug.VOTES_NOT_SENT_AGAIN, new Catch(Invariant.RETRANSMISSION, 1)),
             entry(PlantedBug.CONTRADICTIONS_OVERLOOKED, new Catch(Invariant.EVIDENCE_SPREADS, 1)),
             entry(PlantedBug.EVIDENCE_NOT_KEPT, new Catch(Invariant.EVIDENCE_SPREADS, 1)),
-            entry(PlantedBug.EVIDENCE_NOT_TOLD, new Catch(Invariant.EVIDENCE_SPREADS, 1)),
+            entry(PlantedBug.EVIDENCE_NOT_GOSSIPED, new Catch(Invariant.EVIDENCE_SPREADS, 1)),
             entry(PlantedBug.EVIDENCE_NOT_SUBMITTED, new Catch(Invariant.PUNISHED, 1)),
             entry(PlantedBug.PENALTIES_NOT_RECORDED, new Catch(Invariant.PUNISHED, 1)),
             entry(PlantedBug.PUNISHED_AND_NOT_JAILED, new Catch(Invariant.PUNISHED, 1)),
@@ -94,8 +94,8 @@ class PlantedBugsTest {
             PlantedBug.TREE_NOT_RECOVERED,
             PlantedBug.PRUNES_PAST_SNAPSHOTS,
             PlantedBug.SIGNS_WITHOUT_ASKING,
-            PlantedBug.TOLD_VOTES_IGNORED,
-            PlantedBug.TOLD_VOTES_NOT_WRITTEN);
+            PlantedBug.REPORTED_VOTES_IGNORED,
+            PlantedBug.REPORTED_VOTES_NOT_JOURNALED);
 
     private record Catch(Invariant by, int scenario) {}
 
@@ -128,11 +128,11 @@ class PlantedBugsTest {
     void anUncheckedParentIsCaught() {
         assertCaught(
                 PlantedBug.PARENT_UNCHECKED,
-                Invariant.RESTS_ON_DURABLE,
+                Invariant.DURABLE_PREREQUISITES,
                 new Scenario(
                         1,
                         Collections.nCopies(4, 1L),
-                        List.of(new ByzantineValidator(1, List.of(CharacterKind.STALE_PARENT))),
+                        List.of(new ByzantineValidator(1, List.of(BehaviorKind.STALE_PARENT))),
                         Conditions.healthy(Delays.parse("1..40ms")),
                         List.of(),
                         new ChainSettings(100, 60, 100_000),
@@ -182,8 +182,8 @@ class PlantedBugsTest {
     @ParameterizedTest
     @CsvSource({
         "SIGNS_WITHOUT_ASKING, HONEST_SIGNING",
-        "TOLD_VOTES_IGNORED, HONEST_SIGNING",
-        "TOLD_VOTES_NOT_WRITTEN, PERSIST_BEFORE_SEND"
+        "REPORTED_VOTES_IGNORED, HONEST_SIGNING",
+        "REPORTED_VOTES_NOT_JOURNALED, PERSIST_BEFORE_SEND"
     })
     void forgottenVotesAreCaughtWhenADiskIsLost(PlantedBug bug, Invariant by) {
         assertCaught(

@@ -16,9 +16,9 @@ import io.quorate.simulator.Simulation;
 import io.quorate.simulator.cluster.NodeRoles;
 import io.quorate.simulator.cluster.RunResult;
 import io.quorate.simulator.report.RoundSummary.Suspect;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -38,11 +38,11 @@ class NarratorTest {
         return new Scenario(
                 5,
                 Collections.nCopies(5, 1L),
-                List.of(new ByzantineValidator(1, List.of(CharacterKind.DOUBLE_NOTARIZE))),
+                List.of(new ByzantineValidator(1, List.of(BehaviorKind.DOUBLE_NOTARIZE))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
-                ClientLoad.LESSON,
+                ClientLoad.DEMO,
                 ROUNDS);
     }
 
@@ -110,20 +110,20 @@ class NarratorTest {
 
     /** The round summaries of seven validators. Two of them are Byzantine and make some views fail. */
     private static List<RoundSummary> summaries(long seed) {
-        Scenario liars = new Scenario(
+        Scenario byzantine = new Scenario(
                 seed,
                 Collections.nCopies(7, 1L),
                 List.of(
-                        new ByzantineValidator(1, List.of(CharacterKind.EQUIVOCATE)),
-                        new ByzantineValidator(5, List.of(CharacterKind.EQUIVOCATE))),
+                        new ByzantineValidator(1, List.of(BehaviorKind.EQUIVOCATE)),
+                        new ByzantineValidator(5, List.of(BehaviorKind.EQUIVOCATE))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
-                ClientLoad.LESSON,
+                ClientLoad.DEMO,
                 20);
         List<RoundSummary> summaries = new ArrayList<>();
-        Narrator narrator = new Narrator(liars, 20, summaries::add);
-        var unused = Simulation.run(liars, narrator);
+        Narrator narrator = new Narrator(byzantine, 20, summaries::add);
+        var unused = Simulation.run(byzantine, narrator);
         narrator.finish();
         return summaries;
     }
@@ -134,11 +134,11 @@ class NarratorTest {
         Scenario liar = new Scenario(
                 5,
                 Collections.nCopies(4, 1L),
-                List.of(new ByzantineValidator(1, List.of(CharacterKind.OVER_LIMIT))),
+                List.of(new ByzantineValidator(1, List.of(BehaviorKind.OVER_LIMIT))),
                 new Conditions(Delays.LAN, 0, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000),
-                ClientLoad.LESSON,
+                ClientLoad.DEMO,
                 12);
         Narrator narrator = new Narrator(liar, 12, roundSummary -> {});
         RunResult runResult = Simulation.run(liar, narrator);

@@ -9,9 +9,9 @@ import io.quorate.protocol.types.Vote;
  * Forges nullify votes of other validators, to have them accused of equivocation. The signatures are random, copied
  * from other votes, or made with its own key.
  */
-final class Framer implements Adversary {
+final class VoteForger implements Adversary {
     @Override
-    public void onReceive(Liar self, Message message) {
+    public void onReceive(AdversaryContext self, Message message) {
         if (message instanceof Message.VoteMessage cast && self.random().below(4) == 0) {
             Vote vote = cast.vote();
             Subject nullify = Subject.nullify(vote.subject().round());

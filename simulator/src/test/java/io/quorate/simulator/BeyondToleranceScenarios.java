@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Scenarios with more Byzantine validators than tolerated. */
-public final class TooManyLiars {
-    private TooManyLiars() {}
+public final class BeyondToleranceScenarios {
+    private BeyondToleranceScenarios() {}
 
     /** A scenario with Byzantine validators of one kind, and no other faults. */
     public static Scenario scenario(int nodes, int faulty, String kind, int views, long seed) {
@@ -26,7 +26,7 @@ public final class TooManyLiars {
      * chain.
      */
     public static Stream<Scenario> forks() {
-        return LongStream.range(36, 70).mapToObj(TooManyLiars::fork);
+        return LongStream.range(36, 70).mapToObj(BeyondToleranceScenarios::fork);
     }
 
     private static Scenario fork(long seed) {

@@ -14,20 +14,20 @@ import java.util.function.Function;
  * The kinds of Byzantine behavior that need no state. Each method takes a message of the validator's replica to a node,
  * and passes on what is sent instead.
  */
-final class Distortions {
+final class StatelessAttacks {
     private static final long MAX_DELAY_MICROS = 900_000;
 
-    private Distortions() {}
+    private StatelessAttacks() {}
 
     // ---- messages of all kinds
 
     /** Delays every message by a random time, so that some arrive just before a timeout and some after it. */
-    static void dawdle(Liar self, int to, Message message, Consumer<Message> out) {
+    static void delay(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         self.sendLater(to, message, self.random().below(MAX_DELAY_MICROS));
     }
 
     /** Sends only to the first validators, whose power together with its own is just below a quorum. */
-    static void withhold(Liar self, int to, Message message, Consumer<Message> out) {
+    static void withhold(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         VotingPower power = self.set().validators().get(self.self()).power();
         for (int other = 0; other <= to; other++) {
             if (other != self.self()) {
@@ -40,7 +40,7 @@ final class Distortions {
     }
 
     /** Serves and passes on blocks whose bodies do not match their headers. */
-    static void mangle(Liar self, int to, Message message, Consumer<Message> out) {
+    static void corruptBodies(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.BlockResponse response) {
             out.accept(new Message.BlockResponse(
                     Forgery.mangled(response.block()), response.finalization(), response.byId()));
@@ -56,7 +56,8 @@ final class Distortions {
 
     // ---- proposals
 
-    private static void propose(Liar self, Message message, Consumer<Message> out, Function<Proposal, Block> other) {
+    private static void propose(
+            AdversaryContext self, Message message, Consumer<Message> out, Function<Proposal, Block> other) {
         if (message instanceof Message.ProposalMessage honest
                 && self.ownProposal(message).isPresent()) {
             out.accept(Forgery.proposal(self, honest, other.apply(honest.proposal())));
@@ -66,12 +67,12 @@ final class Distortions {
     }
 
     /** Proposes blocks with a wrong state root. */
-    static void proposeWrongRoot(Liar self, int to, Message message, Consumer<Message> out) {
+    static void proposeWrongRoot(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         propose(self, message, out, honest -> Forgery.wrongRoot(honest.block()));
     }
 
     /** Proposes invalid blocks: with a wrong proposer, time or next validator set. */
-    static void proposeInvalid(Liar self, int to, Message message, Consumer<Message> out) {
+    static void proposeInvalid(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         propose(self, message, out, honest -> switch ((int)
                 (honest.round().view().number() % 3)) {
             case 0 -> Forgery.wrongProposer(honest.block());
@@ -81,7 +82,7 @@ final class Distortions {
     }
 
     /** Proposes a different block to a single validator: the one after itself. */
-    static void equivocateToOne(Liar self, int to, Message message, Consumer<Message> out) {
+    static void equivocateToOne(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (to == (self.self() + 1) % self.nodes()) {
             propose(self, message, out, honest -> Forgery.twin(honest.block()));
         } else {
@@ -90,7 +91,7 @@ final class Distortions {
     }
 
     /** As leader, proposes a different block to each half of the validators. Otherwise votes for two blocks. */
-    static void equivocate(Liar self, int to, Message message, Consumer<Message> out) {
+    static void equivocate(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (self.ownProposal(message).isEmpty()) {
             notarizeTwo(self, to, message, out);
         } else if (isInFirstHalf(to)) {
@@ -106,12 +107,12 @@ final class Distortions {
         return to % 2 == 0;
     }
 
-    private static Message vote(Liar self, Subject subject) {
+    private static Message vote(AdversaryContext self, Subject subject) {
         return new Message.VoteMessage(self.sign(subject));
     }
 
     /** A vote of the same kind for a block that does not exist. */
-    private static Message voteForUnknown(Liar self, Subject subject) {
+    private static Message voteForUnknown(AdversaryContext self, Subject subject) {
         return vote(
                 self,
                 new Subject(
@@ -119,19 +120,19 @@ final class Distortions {
     }
 
     /** The replica's own vote in a message, if it is of this kind. */
-    private static Optional<Subject> own(Liar self, Message message, VoteKind kind) {
+    private static Optional<Subject> own(AdversaryContext self, Message message, VoteKind kind) {
         return self.ownVote(message).filter(subject -> subject.kind() == kind);
     }
 
     /** Sends its votes and proposals to half of the validators only. */
-    static void voteToOneHalf(Liar self, int to, Message message, Consumer<Message> out) {
+    static void voteToOneHalf(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (isInFirstHalf(to) || self.ownVote(message).isEmpty()) {
             out.accept(message);
         }
     }
 
     /** Sends a second notarize vote, for another block, with each of its own. */
-    static void notarizeTwo(Liar self, int to, Message message, Consumer<Message> out) {
+    static void notarizeTwo(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(message);
         own(self, message, VoteKind.NOTARIZE).ifPresent(subject -> out.accept(voteForUnknown(self, subject)));
     }
@@ -140,7 +141,7 @@ final class Distortions {
      * Sends finalize votes for two blocks in each view: for its own block, even before a quorum notarized it, and for
      * another one.
      */
-    static void finalizeTwo(Liar self, int to, Message message, Consumer<Message> out) {
+    static void finalizeTwo(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(message);
         self.ownVote(message)
                 .filter(subject -> subject.kind() != VoteKind.NULLIFY)
@@ -152,7 +153,7 @@ final class Distortions {
     }
 
     /** Sends both a nullify and a finalize vote in each view. Each half of the validators gets them in another order. */
-    static void nullifyAndFinalize(Liar self, int to, Message message, Consumer<Message> out) {
+    static void nullifyAndFinalize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         Optional<Subject> own = self.ownVote(message).filter(subject -> subject.kind() != VoteKind.NULLIFY);
         if (own.isEmpty()) {
             out.accept(message);
@@ -166,7 +167,7 @@ final class Distortions {
     }
 
     /** Sends a nullify vote in every view with its first vote, and never a finalize vote. */
-    static void nullify(Liar self, int to, Message message, Consumer<Message> out) {
+    static void nullify(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         Optional<Subject> own = self.ownVote(message);
         own.ifPresent(subject -> out.accept(vote(self, Subject.nullify(subject.round()))));
         if (own.isEmpty() || own.get().kind() == VoteKind.NOTARIZE) {
@@ -175,7 +176,7 @@ final class Distortions {
     }
 
     /** Sends finalize votes to one half of the validators and nullify votes of the same views to the other half. */
-    static void splitFinalize(Liar self, int to, Message message, Consumer<Message> out) {
+    static void splitFinalize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(own(self, message, VoteKind.FINALIZE)
                 .filter(subject -> !isInFirstHalf(to))
                 .map(subject -> vote(self, Subject.nullify(subject.round())))
@@ -186,7 +187,7 @@ final class Distortions {
      * Where others lead, sends notarize votes for their block to one half of the validators and for another block to
      * the other half.
      */
-    static void splitNotarize(Liar self, int to, Message message, Consumer<Message> out) {
+    static void splitNotarize(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         out.accept(own(self, message, VoteKind.NOTARIZE)
                 .filter(subject -> !isInFirstHalf(to) && message instanceof Message.VoteMessage)
                 .map(subject -> voteForUnknown(self, subject))

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
  * Several schemes side by side: a key is of the scheme that its length names, and so are its signatures. So the
  * validators of a running chain can change from one scheme to another, each with a new key. Thread-safe.
  */
-final class SeveralSchemes implements LibraryScheme {
+final class MultiScheme implements LibraryScheme {
     private final List<LibraryScheme> schemes;
 
     /** The schemes have keys of different lengths. */
-    SeveralSchemes(List<LibraryScheme> schemes) {
+    MultiScheme(List<LibraryScheme> schemes) {
         this.schemes = List.copyOf(schemes);
     }
 

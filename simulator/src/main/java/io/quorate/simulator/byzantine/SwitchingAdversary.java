@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Switches to another random adversary, or to honest behavior, in each view. */
-final class Chameleon implements Adversary {
+final class SwitchingAdversary implements Adversary {
     private final List<Adversary> adversaries;
     private Optional<Adversary> current = Optional.empty();
     private Round since = Round.GENESIS;
 
-    Chameleon(List<Adversary> adversaries) {
+    SwitchingAdversary(List<Adversary> adversaries) {
         this.adversaries = List.copyOf(adversaries);
     }
 
     @Override
-    public void onSend(Liar self, int to, Message message, Consumer<Message> out) {
+    public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         switchInNewView(self);
         if (current.isPresent()) {
             current.get().onSend(self, to, message, out);
@@ -27,16 +27,16 @@ final class Chameleon implements Adversary {
     }
 
     @Override
-    public void onReceive(Liar self, Message message) {
+    public void onReceive(AdversaryContext self, Message message) {
         current.ifPresent(one -> one.onReceive(self, message));
     }
 
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         current.ifPresent(one -> one.onTick(self));
     }
 
-    private void switchInNewView(Liar self) {
+    private void switchInNewView(AdversaryContext self) {
         if (self.round().isAfter(since)) {
             since = self.round();
             int drawn = self.random().below(adversaries.size() + 1);

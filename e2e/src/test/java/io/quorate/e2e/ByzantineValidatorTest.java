@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs one Byzantine validator among four real processes. */
-class LiarTest {
+class ByzantineValidatorTest {
     @TempDir
     private Path directory = Path.of("");
 

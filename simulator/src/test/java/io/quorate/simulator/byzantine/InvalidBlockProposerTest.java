@@ -24,7 +24,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VotingPower;
-import io.quorate.simulator.scenario.CharacterKind;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scheme.SimulatedScheme;
 import io.quorate.simulator.time.SeededRandom;
 import java.util.ArrayList;
@@ -34,13 +34,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A Byzantine validator that proposes provably invalid blocks commits only that offence, and no equivocation. */
-class SelfProvenProposerTest {
+class InvalidBlockProposerTest {
     private static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[] {1}));
     private static final Round ROUND = Round.of(1, 1);
 
     private final Signer signer = new SimulatedScheme(1).signer(new byte[32]);
     private final ValidatorSet set = ValidatorSet.of(List.of(new Validator(signer.publicKey(), new VotingPower(1), 1)));
-    private final Liar liar = new Liar(
+    private final AdversaryContext liar = new AdversaryContext(
             0,
             CHAIN,
             set,
@@ -84,11 +84,11 @@ class SelfProvenProposerTest {
      */
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
-    void theVoteForAnUnsentProposalIsSuppressed(CharacterKind kind) {
+    void theVoteForAnUnsentProposalIsSuppressed(BehaviorKind kind) {
         Adversary adversary = Adversaries.of(kind);
         Message.ProposalMessage proposal =
                 new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty());
-        liar.note(proposal);
+        liar.recordSent(proposal);
 
         assertThat(sentInstead(adversary, new Message.VoteMessage(notarize(ROUND))))
                 .isEmpty();
@@ -103,7 +103,7 @@ class SelfProvenProposerTest {
     /** The replica itself is honest. It receives the other block, and finds that its own key signed both. */
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
-    void evidenceAgainstItselfIsSuppressed(CharacterKind kind) {
+    void evidenceAgainstItselfIsSuppressed(BehaviorKind kind) {
         Vote other = liar.sign(Subject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
         Evidence evidence = Evidence.of(notarize(ROUND), other).orElseThrow();
 
@@ -113,8 +113,8 @@ class SelfProvenProposerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
-    void votesInOtherRoundsAreSent(CharacterKind kind) {
-        liar.note(new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty()));
+    void votesInOtherRoundsAreSent(BehaviorKind kind) {
+        liar.recordSent(new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty()));
         Message vote = new Message.VoteMessage(notarize(Round.of(1, 2)));
 
         assertThat(sentInstead(Adversaries.of(kind), vote)).containsExactly(vote);

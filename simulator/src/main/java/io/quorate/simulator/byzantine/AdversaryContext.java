@@ -26,7 +26,7 @@ import java.util.function.Function;
  * What an adversary knows and can do as a Byzantine validator: its number, its own keys and its connections. It has no
  * keys of others.
  */
-public final class Liar {
+public final class AdversaryContext {
     private static final int MAX_ROUNDS = 1_024;
 
     private final int self;
@@ -37,33 +37,33 @@ public final class Liar {
     private final int signatureBytes;
     private final Signer account;
     private final SeededRandom random;
-    private final Line line;
-    private final Books books;
+    private final Sender sender;
+    private final BlockExecutor executor;
     /** The latest rounds in which its replica made a proposal. */
     private final TreeSet<Round> proposed = new TreeSet<>();
 
     private Round round = Round.of(1, 1);
 
     /** The connection to other nodes. */
-    public interface Line {
+    public interface Sender {
         /** Sends a message to a node after a delay in microseconds. */
         void send(int to, Message message, long afterMicros);
     }
 
     /** Executes blocks on the state of its own node. */
-    public interface Books {
+    public interface BlockExecutor {
         /** Cannot execute blocks. */
-        Books NONE = (parent, proposer) -> Optional.empty();
+        BlockExecutor NONE = (parent, proposer) -> Optional.empty();
 
         /**
          * Executes an empty block. Empty unless the parent is the last finalized block of the node and of the current
          * epoch.
          */
-        Optional<Execution> empty(BlockHeader parent, ValidatorIndex proposer);
+        Optional<Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer);
     }
 
     /** Creates a Byzantine validator that cannot execute blocks. */
-    public Liar(
+    public AdversaryContext(
             int self,
             ChainId chain,
             ValidatorSet set,
@@ -71,12 +71,12 @@ public final class Liar {
             Signer signer,
             Signer account,
             SeededRandom random,
-            Line line) {
-        this(self, chain, set, sets, signer, account, random, line, Books.NONE);
+            Sender sender) {
+        this(self, chain, set, sets, signer, account, random, sender, BlockExecutor.NONE);
     }
 
     /** Creates a Byzantine validator. */
-    public Liar(
+    public AdversaryContext(
             int self,
             ChainId chain,
             ValidatorSet set,
@@ -84,8 +84,8 @@ public final class Liar {
             Signer signer,
             Signer account,
             SeededRandom random,
-            Line line,
-            Books books) {
+            Sender sender,
+            BlockExecutor executor) {
         this.self = self;
         this.chain = chain;
         this.set = set;
@@ -94,13 +94,13 @@ public final class Liar {
         this.signatureBytes = signer.sign(new byte[0]).length();
         this.account = account;
         this.random = random;
-        this.line = line;
-        this.books = books;
+        this.sender = sender;
+        this.executor = executor;
     }
 
     /** Executes an empty block on a parent, if it can. */
-    Optional<Execution> empty(BlockHeader parent, ValidatorIndex proposer) {
-        return books.empty(parent, proposer);
+    Optional<Execution> executeEmpty(BlockHeader parent, ValidatorIndex proposer) {
+        return executor.executeEmpty(parent, proposer);
     }
 
     int self() {
@@ -125,14 +125,14 @@ public final class Liar {
     }
 
     /** Records the rounds in which the replica votes and proposes, even if nobody is connected. */
-    public void note(Message message) {
-        ownProposal(message).map(Proposal::round).ifPresent(said -> {
-            proposed.add(said);
+    public void recordSent(Message message) {
+        ownProposal(message).map(Proposal::round).ifPresent(sent -> {
+            proposed.add(sent);
             if (proposed.size() > MAX_ROUNDS) {
                 proposed.pollFirst();
             }
         });
-        ownVote(message).map(Subject::round).filter(said -> said.isAfter(round)).ifPresent(said -> round = said);
+        ownVote(message).map(Subject::round).filter(sent -> sent.isAfter(round)).ifPresent(sent -> round = sent);
     }
 
     /** Whether its replica made a proposal of its own in a round. */
@@ -141,11 +141,11 @@ public final class Liar {
     }
 
     void send(int to, Message message) {
-        line.send(to, message, 0);
+        sender.send(to, message, 0);
     }
 
     void sendLater(int to, Message message, long micros) {
-        line.send(to, message, micros);
+        sender.send(to, message, micros);
     }
 
     void sendToAll(Message message) {

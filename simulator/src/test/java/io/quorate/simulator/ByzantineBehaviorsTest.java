@@ -10,9 +10,9 @@ import io.quorate.protocol.types.Misbehaviour;
 import io.quorate.protocol.types.Round;
 import io.quorate.simulator.cluster.RunObserver;
 import io.quorate.simulator.cluster.RunResult;
+import io.quorate.simulator.scenario.BehaviorKind;
 import io.quorate.simulator.scenario.ByzantineValidator;
 import io.quorate.simulator.scenario.ChainSettings;
-import io.quorate.simulator.scenario.CharacterKind;
 import io.quorate.simulator.scenario.ClientLoad;
 import io.quorate.simulator.scenario.Conditions;
 import io.quorate.simulator.scenario.Delays;
@@ -32,23 +32,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Less than a third of Byzantine validators do no harm, and equivocators are found. */
-class CharactersTest {
+class ByzantineBehaviorsTest {
     @ParameterizedTest
-    @EnumSource(CharacterKind.class)
-    void oneByzantineOfFourIsTolerated(CharacterKind kind) {
+    @EnumSource(BehaviorKind.class)
+    void oneByzantineOfFourIsTolerated(BehaviorKind kind) {
         assertThat(run(4, 1, kind).violation()).isEmpty();
     }
 
     @ParameterizedTest
-    @EnumSource(CharacterKind.class)
+    @EnumSource(BehaviorKind.class)
     @Tag("full")
-    void twoByzantineOfSevenAreTolerated(CharacterKind kind) {
+    void twoByzantineOfSevenAreTolerated(BehaviorKind kind) {
         assertThat(run(7, 2, kind).violation()).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(
-            value = CharacterKind.class,
+            value = BehaviorKind.class,
             names = {
                 "EQUIVOCATE",
                 "EQUIVOCATE_TO_ONE",
@@ -58,7 +58,7 @@ class CharactersTest {
                 "OVER_LIMIT",
                 "BAD_TRANSACTION"
             })
-    void misbehaviourWithEvidenceIsFound(CharacterKind kind) {
+    void misbehaviourWithEvidenceIsFound(BehaviorKind kind) {
         assertThat(run(4, 1, kind).accused()).hasSize(1);
     }
 
@@ -76,12 +76,12 @@ class CharactersTest {
         "NULLIFY, never finalizes",
         "BRAG, claims a false height"
     })
-    void onlyTheByzantineNodeShowsItsBehavior(CharacterKind kind, String behavior) {
+    void onlyTheByzantineNodeShowsItsBehavior(BehaviorKind kind, String behavior) {
         ObservedBehavior observedBehavior = new ObservedBehavior(4);
         assertThat(Simulation.run(scenario(4, 1, kind), observedBehavior).violation())
                 .isEmpty();
         assertThat(observedBehavior.nodesThat(behavior)).containsExactly(1);
-        if (kind == CharacterKind.WRONG_ROOT) {
+        if (kind == BehaviorKind.WRONG_ROOT) {
             // An epoch's last block is proposed again unchanged. With another root it is refused for its parent first.
             assertThat(observedBehavior.refusals())
                     .filteredOn(reason -> !reason.contains("its parent is not"))
@@ -96,7 +96,7 @@ class CharactersTest {
         Set<String> seen = new TreeSet<>();
         for (long seed = 77; seed < 82; seed++) {
             ObservedBehavior observedBehavior = new ObservedBehavior(4);
-            RunResult runResult = Simulation.run(scenario(seed, 4, 1, CharacterKind.CHAMELEON), observedBehavior);
+            RunResult runResult = Simulation.run(scenario(seed, 4, 1, BehaviorKind.CHAMELEON), observedBehavior);
             assertThat(runResult.violation()).as("seed %s", seed).isEmpty();
             Stream.of("proposes invalid blocks", "repeats old votes", "votes far ahead", "sends late")
                     .filter(behavior -> observedBehavior.nodesThat(behavior).equals(Set.of(1)))
@@ -124,9 +124,9 @@ class CharactersTest {
      */
     @ParameterizedTest
     @EnumSource(
-            value = CharacterKind.class,
+            value = BehaviorKind.class,
             names = {"OVER_LIMIT", "BAD_TRANSACTION"})
-    void provableInvalidProposalsArePunishedOncePerRound(CharacterKind kind) {
+    void provableInvalidProposalsArePunishedOncePerRound(BehaviorKind kind) {
         TreeSet<Round> rounds = new TreeSet<>();
         RunObserver observer = new RunObserver() {
             @Override
@@ -166,19 +166,19 @@ class CharactersTest {
                         .forEach(bytes -> accusations[0]++);
             }
         };
-        RunResult runResult = Simulation.run(scenario(4, 1, CharacterKind.FORGE_EVIDENCE), observer);
+        RunResult runResult = Simulation.run(scenario(4, 1, BehaviorKind.FORGE_EVIDENCE), observer);
         assertThat(runResult.violation()).isEmpty();
         assertThat(runResult.accused()).isEmpty();
         assertThat(runResult.punished()).isEmpty();
-        assertThat(runResult.charges()).isPositive();
+        assertThat(runResult.peerFaults()).isPositive();
         assertThat(accusations[0]).as("accusations in blocks").isPositive();
     }
 
     @Test
     void aCoalitionMayCombineBehaviors() {
-        List<CharacterKind> all = List.of(
-                CharacterKind.EQUIVOCATE, CharacterKind.FORGE_EVIDENCE, CharacterKind.FRAME, CharacterKind.HALF);
-        Scenario alone = scenario(7, 2, CharacterKind.SILENT);
+        List<BehaviorKind> all =
+                List.of(BehaviorKind.EQUIVOCATE, BehaviorKind.FORGE_EVIDENCE, BehaviorKind.FRAME, BehaviorKind.HALF);
+        Scenario alone = scenario(7, 2, BehaviorKind.SILENT);
         List<ByzantineValidator> together = alone.faulty().stream()
                 .map(byzantineValidator -> new ByzantineValidator(byzantineValidator.node(), all))
                 .toList();
@@ -197,29 +197,29 @@ class CharactersTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = CharacterKind.class,
+            value = BehaviorKind.class,
             names = {"FORGE_CERTIFICATES", "FRAME", "MANGLE", "FORGE_EVIDENCE"})
-    void forgedSignaturesArePenalized(CharacterKind kind) {
-        assertThat(run(7, 2, kind).charges()).isPositive();
+    void forgedSignaturesArePenalized(BehaviorKind kind) {
+        assertThat(run(7, 2, kind).peerFaults()).isPositive();
     }
 
-    private static RunResult run(int nodes, int faulty, CharacterKind kind) {
+    private static RunResult run(int nodes, int faulty, BehaviorKind kind) {
         return Simulation.run(scenario(nodes, faulty, kind));
     }
 
-    private static Scenario scenario(int nodes, int faulty, CharacterKind kind) {
+    private static Scenario scenario(int nodes, int faulty, BehaviorKind kind) {
         return scenario(77, nodes, faulty, kind);
     }
 
-    private static Scenario scenario(long seed, int nodes, int faulty, CharacterKind kind) {
-        List<ByzantineValidator> liars = new ArrayList<>();
+    private static Scenario scenario(long seed, int nodes, int faulty, BehaviorKind kind) {
+        List<ByzantineValidator> byzantine = new ArrayList<>();
         for (int i = 0; i < faulty; i++) {
-            liars.add(new ByzantineValidator(1 + 2 * i, List.of(kind)));
+            byzantine.add(new ByzantineValidator(1 + 2 * i, List.of(kind)));
         }
         return new Scenario(
                 seed,
                 Collections.nCopies(nodes, 1L),
-                liars,
+                byzantine,
                 new Conditions(Delays.parse("1..40ms"), 0.03, 0, 0),
                 List.of(),
                 new ChainSettings(250, 200, 3_000),

@@ -11,16 +11,16 @@ import java.util.function.Consumer;
  * Proposes an invalid block in place of its replica's own. Hides the replica's vote for the honest block and evidence
  * against itself, because these would prove an equivocation as well.
  */
-final class SelfProvenProposer implements Adversary {
+final class InvalidBlockProposer implements Adversary {
     private final BiFunction<Block, Long, Block> invalid;
 
     /** Proposes the block that {@code invalid} makes of an honest one and the number of its view. */
-    SelfProvenProposer(BiFunction<Block, Long, Block> invalid) {
+    InvalidBlockProposer(BiFunction<Block, Long, Block> invalid) {
         this.invalid = invalid;
     }
 
     @Override
-    public void onSend(Liar self, int to, Message message, Consumer<Message> out) {
+    public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.ProposalMessage proposalMessage
                 && self.ownProposal(message).isPresent()) {
             Proposal honest = proposalMessage.proposal();
@@ -31,7 +31,7 @@ final class SelfProvenProposer implements Adversary {
             return;
         }
         boolean contradicts = self.ownVote(message)
-                .filter(said -> said.kind() == VoteKind.NOTARIZE && self.hasProposed(said.round()))
+                .filter(subject -> subject.kind() == VoteKind.NOTARIZE && self.hasProposed(subject.round()))
                 .isPresent();
         // The replica receives the other block and finds that its own key signed both.
         boolean accusesItself = message instanceof Message.EvidenceMessage accusing

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Claims a height and a round that it has not reached, serves made-up blocks, and floods its peers with requests. */
-final class Braggart implements Adversary {
+/** Claims a height and a round that it has not reached, serves forged blocks, and floods its peers with requests. */
+final class StatusForger implements Adversary {
     /** The last block that was served to each node. */
     private final TreeMap<Integer, Block> served = new TreeMap<>();
 
     @Override
-    public void onSend(Liar self, int to, Message message, Consumer<Message> out) {
+    public void onSend(AdversaryContext self, int to, Message message, Consumer<Message> out) {
         if (message instanceof Message.StatusMessage reported) {
             Status status = reported.status();
             Round ahead =
@@ -27,20 +27,20 @@ final class Braggart implements Adversary {
             out.accept(new Message.StatusMessage(new Status(
                     ahead, status.finalizedHeight().plus(50), ahead, List.of(), Signers.none(self.nodes()))));
         } else if (message instanceof Message.BlockResponse blockResponse) {
-            Block madeUp = Optional.ofNullable(served.get(to))
+            Block forged = Optional.ofNullable(served.get(to))
                     .filter(last ->
                             last.height().next().equals(blockResponse.block().height()))
                     .map(last -> Forgery.empty(self, blockResponse.block(), last.header()))
                     .orElseGet(() -> Forgery.twin(blockResponse.block()));
-            served.put(to, madeUp);
-            out.accept(new Message.BlockResponse(madeUp, Optional.empty()));
+            served.put(to, forged);
+            out.accept(new Message.BlockResponse(forged, Optional.empty()));
         } else {
             out.accept(message);
         }
     }
 
     @Override
-    public void onTick(Liar self) {
+    public void onTick(AdversaryContext self) {
         for (int i = 0; i < 2; i++) {
             self.sendToAll(new Message.VoteRequest(self.round()));
             self.sendToAll(new Message.BlockRequest(

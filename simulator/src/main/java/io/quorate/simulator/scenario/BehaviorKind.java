@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The kinds of Byzantine behavior, with their names in options. */
-public enum CharacterKind {
+public enum BehaviorKind {
     /** Sends nothing. */
     SILENT,
     /** As leader, proposes a different block to each half of the validators. Otherwise votes for two blocks. */
@@ -68,13 +68,13 @@ public enum CharacterKind {
     }
 
     /** The kind with this label. */
-    public static Optional<CharacterKind> ofLabel(String label) {
+    public static Optional<BehaviorKind> ofLabel(String label) {
         return Stream.of(values()).filter(kind -> kind.label().equals(label)).findFirst();
     }
 
     /** The labels of all kinds. */
     public static List<String> labels() {
-        return Stream.of(values()).map(CharacterKind::label).toList();
+        return Stream.of(values()).map(BehaviorKind::label).toList();
     }
 
     @Override

@@ -187,7 +187,7 @@ final class LedgerState {
     void run(List<Transaction> transactions) {
         for (int from = 0; from < transactions.size(); ) {
             Execution execution = propose(transactions.subList(from, Math.min(transactions.size(), from + 1_000)));
-            from += execution.receipts().size();
+            from += execution.results().size();
             requireAllOk(execution);
             add(execution);
         }
@@ -208,9 +208,9 @@ final class LedgerState {
 
     /** Guards against measuring transactions that fail early. */
     static void requireAllOk(Execution execution) {
-        for (TransactionResult receipt : execution.receipts()) {
-            if (!(receipt instanceof TransactionResult.Ok)) {
-                throw new IllegalStateException("a transaction failed: " + receipt);
+        for (TransactionResult result : execution.results()) {
+            if (!(result instanceof TransactionResult.Ok)) {
+                throw new IllegalStateException("a transaction failed: " + result);
             }
         }
     }

@@ -149,12 +149,12 @@ public final class WorkCalibration {
 
     private void measure(String name, int each, IntFunction<Operation> operation) {
         Execution full = state.propose(pending(LIMITS.transactions(), each, operation));
-        int count = full.receipts().size();
+        int count = full.results().size();
         long[] nanos = new long[RUNS];
         for (int run = 0; run < RUNS; run++) {
             List<Transaction> block = pending(count, each, operation);
             long start = THREADS.getCurrentThreadCpuTime();
-            TransactionResult.root(state.execute(block).receipts());
+            TransactionResult.root(state.execute(block).results());
             nanos[run] = THREADS.getCurrentThreadCpuTime() - start;
         }
         Arrays.sort(nanos);

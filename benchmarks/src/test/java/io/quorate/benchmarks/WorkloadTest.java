@@ -30,9 +30,9 @@ class WorkloadTest {
 
         Execution execution = state.execute(block);
 
-        assertThat(execution.receipts())
+        assertThat(execution.results())
                 .hasSize(kind.operations())
-                .allSatisfy(receipt -> assertThat(receipt).isInstanceOf(TransactionResult.Ok.class));
+                .allSatisfy(result -> assertThat(result).isInstanceOf(TransactionResult.Ok.class));
         assertThat(state.execute(block).stateRoot()).as("it can be repeated").isEqualTo(execution.stateRoot());
     }
 

@@ -157,7 +157,7 @@ class ModuleFaultsTest {
         assertThat(marks(execution)).containsExactly("m/marks/before", "m/marks/later");
         assertThat(execution.events()).hasSize(2);
         TransactionResult.Failed failed =
-                (TransactionResult.Failed) execution.receipts().get(1);
+                (TransactionResult.Failed) execution.results().get(1);
         assertThat(failed.operation()).isOne();
         return failed;
     }

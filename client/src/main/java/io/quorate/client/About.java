@@ -57,6 +57,6 @@ public sealed interface About {
             return unexecuted.id().equals(transaction.id())
                     && transaction.expiry().filter(unexecuted.expiry()::equals).isPresent();
         }
-        return ((Receipt.Execution) claim).receipt().transaction().equals(transaction.id());
+        return ((Receipt.Execution) claim).result().transaction().equals(transaction.id());
     }
 }

@@ -52,12 +52,12 @@ public final class Statement {
                     .put("name", unexecuted.id().toString())
                     .put("absentIfExpiryMillis", unexecuted.expiry().millis());
         }
-        TransactionResult receipt = ((Receipt.Execution) proven.claim()).receipt();
-        out.put("kind", "transaction").put("name", receipt.transaction().toString());
-        out.put("ok", receipt instanceof TransactionResult.Ok);
-        if (receipt instanceof TransactionResult.Failed failed) {
+        TransactionResult outcome = ((Receipt.Execution) proven.claim()).result();
+        out.put("kind", "transaction").put("name", outcome.transaction().toString());
+        out.put("ok", outcome instanceof TransactionResult.Ok);
+        if (outcome instanceof TransactionResult.Failed failed) {
             out.put("code", failed.code()).put("message", schemas.message(failed));
-        } else if (receipt instanceof TransactionResult.Ok ok) {
+        } else if (outcome instanceof TransactionResult.Ok ok) {
             out.putArray("results")
                     .addAll(ok.results().stream()
                             .map(result -> ProtoJson.ofResult(schemas, result))
@@ -96,12 +96,12 @@ public final class Statement {
             return "transaction " + unexecuted.id() + ", if its expiry is " + instant(unexecuted.expiry())
                     + ", was not executed and never will be";
         }
-        TransactionResult receipt = ((Receipt.Execution) claim).receipt();
-        if (receipt instanceof TransactionResult.Failed failed) {
+        TransactionResult outcome = ((Receipt.Execution) claim).result();
+        if (outcome instanceof TransactionResult.Failed failed) {
             return "transaction " + failed.transaction() + " failed with " + failed.code() + " (operation "
                     + failed.operation() + ": " + Quoted.of(schemas.message(failed)) + ")";
         }
-        return "transaction " + receipt.transaction() + " was executed and succeeded";
+        return "transaction " + outcome.transaction() + " was executed and succeeded";
     }
 
     private static Instant instant(BlockTime time) {

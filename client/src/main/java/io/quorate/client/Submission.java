@@ -15,7 +15,7 @@ public sealed interface Submission {
     sealed interface Executed extends Submission {}
 
     /** Executed in this block, with this result. */
-    record Final(TransactionId id, Height height, TransactionResult receipt) implements Executed {}
+    record Final(TransactionId id, Height height, TransactionResult result) implements Executed {}
 
     /** Executed in a block that the nodes no longer have. An archive node has the result. */
     record Pruned(TransactionId id) implements Executed {}

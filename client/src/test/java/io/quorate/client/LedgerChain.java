@@ -164,7 +164,7 @@ final class LedgerChain {
                 Block.operationCount(transactions),
                 Block.bodySize(transactions),
                 MerkleTree.root(transactions.stream().map(Transaction::bytes).toList()),
-                MerkleTree.root(execution.receipts().stream()
+                MerkleTree.root(execution.results().stream()
                         .map(TransactionResult::toBytes)
                         .toList()),
                 execution.stateRoot(),
@@ -173,7 +173,7 @@ final class LedgerChain {
         Block block = Block.of(header, transactions);
         store.commit(new Commit(
                 block,
-                execution.receipts(),
+                execution.results(),
                 execution.changes(),
                 execution.events(),
                 Optional.of(finalization(header)),
@@ -188,7 +188,7 @@ final class LedgerChain {
                         : Optional.empty(),
                 List.of()));
         set = execution.next();
-        return execution.receipts();
+        return execution.results();
     }
 
     private Certificate finalization(BlockHeader header) {

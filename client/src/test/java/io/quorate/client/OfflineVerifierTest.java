@@ -88,9 +88,9 @@ class OfflineVerifierTest {
     void aTransactionIsProvenToHaveSucceededOrFailed() {
         Transaction good = chain.transaction(ALICE, new QuorumOperation.RegisterInstance("a"));
         Transaction bad = chain.transaction(BOB, new QuorumOperation.RegisterInstance("a"));
-        List<TransactionResult> receipts = chain.block(good, bad);
+        List<TransactionResult> results = chain.block(good, bad);
 
-        assertThat(receipts.get(1)).isInstanceOf(TransactionResult.Failed.class);
+        assertThat(results.get(1)).isInstanceOf(TransactionResult.Failed.class);
         assertThat(proven(chain.receipt(good.id())))
                 .startsWith("transaction " + good.id() + " was executed and succeeded");
         assertThat(proven(chain.receipt(bad.id())))

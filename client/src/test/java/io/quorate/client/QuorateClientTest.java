@@ -104,7 +104,7 @@ class QuorateClientTest {
 
         assertThat(done).isInstanceOfSatisfying(Submission.Final.class, submission -> {
             assertThat(submission.height()).isEqualTo(new Height(7));
-            assertThat(((TransactionResult.Ok) submission.receipt()).results()).hasSize(1);
+            assertThat(((TransactionResult.Ok) submission.result()).results()).hasSize(1);
         });
         assertThat(calls.get(0).path("method").asText()).isEqualTo("tx.submit");
         assertThat(calls.get(0).path("params").path("waitMillis").asInt()).isEqualTo(3_000);

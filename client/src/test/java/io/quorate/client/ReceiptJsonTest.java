@@ -170,7 +170,7 @@ class ReceiptJsonTest {
     void aProofOfAbsenceIsInvalidForAnotherTransaction() {
         Receipt.Unexecuted claim = (Receipt.Unexecuted) unexecuted.claim();
         TransactionId executed =
-                ((Receipt.Execution) execution.claim()).receipt().transaction();
+                ((Receipt.Execution) execution.claim()).result().transaction();
         List<Receipt.Claim> forged = List.of(
                 new Receipt.Unexecuted(executed, claim.expiry(), claim.entry(), claim.gaps()),
                 new Receipt.Unexecuted(claim.id(), new BlockTime(Long.MAX_VALUE), claim.entry(), claim.gaps()),

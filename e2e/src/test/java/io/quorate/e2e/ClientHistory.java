@@ -113,7 +113,7 @@ final class ClientHistory {
                     write.start());
             write.answer()
                     .map(done -> (KvResult.Put) Ledger.result(
-                            ((TransactionResult.Ok) done.receipt()).results().get(0)))
+                            ((TransactionResult.Ok) done.result()).results().get(0)))
                     .ifPresent(put -> call.answer(
                             put.created() ? KeyValueHistory.Response.CREATED : KeyValueHistory.Response.DONE,
                             write.end()));

@@ -169,12 +169,12 @@ class DecisionLoadTest {
                 .sign(signer);
         String id = transaction.id().toString();
         cast.put(id, vote);
-        reported.put(id, code(submit(transaction, nodes, random).receipt()));
+        reported.put(id, code(submit(transaction, nodes, random).result()));
         finals.incrementAndGet();
     }
 
-    private static String code(TransactionResult receipt) {
-        return receipt instanceof TransactionResult.Failed failed ? failed.code() : "OK";
+    private static String code(TransactionResult result) {
+        return result instanceof TransactionResult.Failed failed ? failed.code() : "OK";
     }
 
     /** Submits the transaction to one node after another until one reports it as final. It executes only once. */

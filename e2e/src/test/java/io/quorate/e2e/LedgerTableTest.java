@@ -397,7 +397,7 @@ class LedgerTableTest {
             assertThat(refusal(ledger().transaction(sender, now.plus(Duration.ofHours(2)), operations)))
                     .isEqualTo("EXPIRY_TOO_FAR");
             byte[] elsewhere = once.bytes().clone();
-            elsewhere[0] ^= 1;
+            elsewhere[16] ^= 1; // within the chain id
             assertThat(refusal(Transaction.fromBytes(elsewhere))).isNotBlank();
             // Uses a new transaction, because for a final one the node would return the receipt: a transaction's id
             // does not cover its signature.

@@ -146,7 +146,7 @@ class DeterminismTest {
 
     /**
      * The division of transactions into blocks of the same time affects heights and therefore the root, but not
-     * receipts, votes, tallies, results, statuses and closings.
+     * transaction results, votes, tallies, results, statuses and closings.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -154,7 +154,7 @@ class DeterminismTest {
         LedgerTestChain together = RandomChain.fresh();
         LedgerTestChain separate = RandomChain.fresh();
         for (Step step : RandomChain.steps(seed, BLOCKS)) {
-            List<TransactionResult> receipts = together.block(step.time(), step.transactions());
+            List<TransactionResult> results = together.block(step.time(), step.transactions());
             List<TransactionResult> others =
                     new ArrayList<>(step.transactions().isEmpty() ? separate.block(step.time(), List.of()) : List.of());
             for (Transaction transaction : step.transactions()) {
@@ -164,7 +164,7 @@ class DeterminismTest {
                     .as("seed %d", seed)
                     .usingElementComparator(Arrays::compare)
                     .containsExactlyElementsOf(
-                            receipts.stream().map(TransactionResult::toBytes).toList());
+                            results.stream().map(TransactionResult::toBytes).toList());
             assertThat(decisions(separate)).as("seed %d", seed).isEqualTo(decisions(together));
         }
         together.block();

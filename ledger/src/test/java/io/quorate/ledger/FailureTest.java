@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A receipt holds codes and typed details, and never a sentence (ledger.md, Transactions). */
+/** A result holds codes and typed details, and never a sentence (ledger.md, Transactions). */
 class FailureTest {
     private static final String MALFORMED = FailureCode.MALFORMED_OPERATION.name();
     private static final TransactionId ID = new TransactionId(Hash.ZERO);
@@ -50,11 +50,11 @@ class FailureTest {
 
     @Test
     void theSentenceIsMadeFromTheDetailsAndIsNotHashed() {
-        TransactionResult receipt = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
+        TransactionResult result = LedgerTestChain.fresh().apply(LedgerTestChain.ANNA, Poll.cast("web-1", "v"));
 
-        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) receipt))
+        assertThat(Ledger.SCHEMAS.message((TransactionResult.Failed) result))
                 .isEqualTo("instance web-1 is not registered");
-        assertThat(new String(receipt.toBytes(), StandardCharsets.ISO_8859_1))
+        assertThat(new String(result.toBytes(), StandardCharsets.ISO_8859_1))
                 .endsWith("web-1")
                 .doesNotContain("instance");
     }

@@ -73,7 +73,7 @@ class HistoryIndependenceTest {
             }
             BlockContext context = chain.context(time);
             Execution proposed = nodes.propose(context, pending);
-            List<Transaction> taken = pending.subList(0, proposed.receipts().size());
+            List<Transaction> taken = pending.subList(0, proposed.results().size());
             if (taken.size() < pending.size()) {
                 full++;
                 assertThat(nodes.execute(context, pending.subList(0, taken.size() + 1)))

@@ -95,17 +95,17 @@ class InstancesAndValuesTest {
 
     @Test
     void aFailedOperationUndoesOnlyItsOwnTransaction() {
-        List<TransactionResult> receipts = chain.block(
+        List<TransactionResult> results = chain.block(
                 chain.transaction(ANNA, put("before", "1")),
                 chain.transaction(ANNA, put("a", "1"), new RegisterInstance("i"), delete("missing"), put("b", "1")),
                 chain.transaction(ANNA, put("after", "1")));
 
-        assertThat(receipts.get(0)).isInstanceOf(TransactionResult.Ok.class);
-        assertThat(receipts.get(1)).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
+        assertThat(results.get(0)).isInstanceOf(TransactionResult.Ok.class);
+        assertThat(results.get(1)).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
             assertThat(failed.operation()).isEqualTo(2);
             assertThat(failed.code()).isEqualTo("NO_SUCH_KEY");
         });
-        assertThat(receipts.get(2)).isInstanceOf(TransactionResult.Ok.class);
+        assertThat(results.get(2)).isInstanceOf(TransactionResult.Ok.class);
         assertThat(chain.queries().value("a")).isEmpty();
         assertThat(chain.queries().instance("i")).isEmpty();
         assertThat(chain.queries().summary().keys()).isEqualTo(2);
@@ -114,13 +114,13 @@ class InstancesAndValuesTest {
 
     @Test
     void aMalformedOperationIsReportedBeforeOtherFailures() {
-        TransactionResult receipt = chain.block(chain.transactionOf(
+        TransactionResult result = chain.block(chain.transactionOf(
                         ANNA,
                         chain.time().plus(LedgerTestChain.MINUTE),
                         List.of(delete("missing").encode(), new RegisterInstance("i").encode(), new byte[] {99})))
                 .get(0);
 
-        assertThat(receipt).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
+        assertThat(result).isInstanceOfSatisfying(TransactionResult.Failed.class, failed -> {
             assertThat(failed.operation()).isEqualTo(2);
             assertThat(failed.code()).isEqualTo("MALFORMED_OPERATION");
             assertThat(Failure.of(failed).details()).isEmpty();

@@ -91,9 +91,9 @@ class LedgerModelTest {
                 expectations.add(expectation);
                 model = expectation.failure().isEmpty() ? after : model;
             }
-            List<TransactionResult> receipts = chain.block(time, transactions);
-            for (int i = 0; i < receipts.size(); i++) {
-                assertThat(expectationOf(receipts.get(i)))
+            List<TransactionResult> results = chain.block(time, transactions);
+            for (int i = 0; i < results.size(); i++) {
+                assertThat(expectationOf(results.get(i)))
                         .as("%s, transaction %d", where, i)
                         .isEqualTo(expectations.get(i));
             }
@@ -116,8 +116,8 @@ class LedgerModelTest {
         return new Expectation(0, Optional.empty());
     }
 
-    private static Expectation expectationOf(TransactionResult receipt) {
-        return receipt instanceof TransactionResult.Failed failed
+    private static Expectation expectationOf(TransactionResult result) {
+        return result instanceof TransactionResult.Failed failed
                 ? new Expectation(failed.operation(), Optional.of(FailureCode.valueOf(failed.code())))
                 : new Expectation(0, Optional.empty());
     }

@@ -44,24 +44,24 @@ class LedgerTest {
 
     /** The state contains every kind of record, so the root changes if a format changes. */
     @Test
-    void theFormatsOfStateAndReceiptsStayTheSame() {
+    void theFormatsOfStateAndResultsStayTheSame() {
         List<String> roots = new ArrayList<>();
         LedgerTestChain chain = LedgerTestChain.fresh();
         roots.add(chain.root().toHex());
 
-        List<TransactionResult> receipts = new ArrayList<>(chain.block(
+        List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(ANNA, new RegisterInstance("a"), put("k", "v"), put("gone", "v")),
                 chain.transaction(BEN, new RegisterInstance("b"), new RegisterInstance("a")),
                 chain.transaction(BEN, new RegisterInstance("b"))));
-        receipts.addAll(chain.block(
+        results.addAll(chain.block(
                 chain.transaction(ANNA, vote("a", "lunch", "soup"), vote("a", "dinner", "stew")),
                 chain.transaction(BEN, vote("b", "lunch", "stew"), vote("b", "lunch", "stew")),
                 chain.transaction(BEN, vote("b", "lunch", "stew")),
                 chain.transaction(ANNA, new DeleteValue("gone", Optional.empty()))));
 
-        roots.add(MerkleTree.root(
-                        receipts.stream().map(TransactionResult::toBytes).toList())
-                .toHex());
+        roots.add(
+                MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
+                        .toHex());
         roots.add(chain.root().toHex());
         Golden.check("roots-of-values.txt", roots);
     }
@@ -75,7 +75,7 @@ class LedgerTest {
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
         BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
         Electorate both = new Electorate.Listed(List.of("a", "b"));
-        List<TransactionResult> receipts = new ArrayList<>(chain.block(
+        List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
                         ANNA,
                         new OpenDecision(
@@ -100,13 +100,13 @@ class LedgerTest {
                                         new BallotRule.Open(Optional.of(commits)))),
                         vote("a", "short", "x"))));
         chain.nextAt(commits);
-        receipts.addAll(chain.block(
+        results.addAll(chain.block(
                 chain.transaction(ANNA, new RevealBallot("a", "secret", "x", NONCE), new PruneDecision("short")),
                 chain.transaction(ANNA, vote("b", "short", "x"))));
 
-        roots.add(MerkleTree.root(
-                        receipts.stream().map(TransactionResult::toBytes).toList())
-                .toHex());
+        roots.add(
+                MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
+                        .toHex());
         roots.add(chain.root().toHex());
         Golden.check("roots-of-decisions.txt", roots);
     }
@@ -120,7 +120,7 @@ class LedgerTest {
                 LedgerTestChain.ledger(LedgerTerms.DEFAULT, genesis).genesis(genesis);
 
         assertThat(execution.next()).isEqualTo(genesis.validators());
-        assertThat(execution.receipts()).isEmpty();
+        assertThat(execution.results()).isEmpty();
         assertThat(execution.stateRoot())
                 .isEqualTo(StateTree.root(execution.changes().over(NOTHING)))
                 .isNotEqualTo(Hash.ZERO);

@@ -138,7 +138,7 @@ final class LedgerTestChain {
         time = new BlockTime(at.millis() - 1_000);
     }
 
-    /** Executes a block one second after the last and returns the receipts. */
+    /** Executes a block one second after the last and returns the results. */
     List<TransactionResult> block(Transaction... transactions) {
         return block(time.plus(Duration.ofSeconds(1)), List.of(transactions));
     }
@@ -154,7 +154,7 @@ final class LedgerTestChain {
         store(execution.changes());
         events.addAll(execution.events());
         assertThat(StateTree.root(state())).isEqualTo(root);
-        return execution.receipts();
+        return execution.results();
     }
 
     Outcome tryBlock(BlockTime at, List<Transaction> transactions) {
@@ -167,25 +167,25 @@ final class LedgerTestChain {
                 new Height(height + 1), new Epoch(1), at, genesis.validators(), new ValidatorIndex(0), false);
     }
 
-    /** Executes a block with one transaction and returns its receipt. */
+    /** Executes a block with one transaction and returns its result. */
     TransactionResult apply(PublicKey sender, Operation... operations) {
         return block(transaction(sender, operations)).get(0);
     }
 
     /** Executes a transaction that must succeed and returns the result of its last operation. */
     Result succeed(PublicKey sender, Operation... operations) {
-        TransactionResult receipt = apply(sender, operations);
-        assertThat(receipt).isInstanceOf(TransactionResult.Ok.class);
-        List<byte[]> results = ((TransactionResult.Ok) receipt).results();
+        TransactionResult result = apply(sender, operations);
+        assertThat(result).isInstanceOf(TransactionResult.Ok.class);
+        List<byte[]> results = ((TransactionResult.Ok) result).results();
         assertThat(results).hasSameSizeAs(operations);
         return Ledger.result(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     FailureCode fail(PublicKey sender, Operation... operations) {
-        TransactionResult receipt = apply(sender, operations);
-        assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
-        return FailureCode.valueOf(((TransactionResult.Failed) receipt).code());
+        TransactionResult result = apply(sender, operations);
+        assertThat(result).isInstanceOf(TransactionResult.Failed.class);
+        return FailureCode.valueOf(((TransactionResult.Failed) result).code());
     }
 
     Chain ledger() {

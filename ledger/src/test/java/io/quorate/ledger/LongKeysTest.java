@@ -88,9 +88,10 @@ class LongKeysTest {
         HexFormat hex = HexFormat.of();
 
         assertThat(hex.formatHex(transaction.bytes()))
-                .isEqualTo(hex.formatHex(GENESIS.chain().hash().toBytes()) + key.substring(0, 64)
-                        + "000000000000000100000000000000020000000000000003" + "87c0" + key.substring(64) + "0001"
-                        + "0000000109" + hex.formatHex(transaction.signature().toBytes()));
+                .isEqualTo(
+                        "0afc0f" + "0a20" + hex.formatHex(GENESIS.chain().hash().toBytes()) + "12c00f" + key + "1a10"
+                                + "00000000000000010000000000000002" + "2003" + "2a0109" + "12ad1a"
+                                + hex.formatHex(transaction.signature().toBytes()));
         assertThat(transaction.sender().toHex())
                 .isEqualTo("07c0"
                         + hex.formatHex(Sha256.hash(

@@ -75,7 +75,7 @@ final class NodeHistories {
                 ? List.of(
                         valid.work(),
                         valid.stateRoot(),
-                        TransactionResult.root(valid.receipts()),
+                        TransactionResult.root(valid.results()),
                         valid.next().hash(),
                         valid.events())
                 : List.of(outcome);

@@ -108,7 +108,7 @@ class PenaltyTest {
         Result result = chain.succeed("whoever", new SubmitEvidence(ofRed));
 
         assertThat(((Slashed) result).slashes())
-                .as("the receipt lists all penalties")
+                .as("the result lists all penalties")
                 .extracting(
                         Slash::account, Slash::reason, slash -> slash.penalty().units())
                 .containsExactly(

@@ -37,8 +37,8 @@ class ProposedBlockTest {
         Execution proposed = propose(deciding);
 
         assertThat(proposed.footprint()).isLessThan(24L << 20);
-        List<TransactionResult> checked = chain.block(
-                chain.time(), deciding.subList(0, proposed.receipts().size()));
+        List<TransactionResult> checked =
+                chain.block(chain.time(), deciding.subList(0, proposed.results().size()));
         assertThat(checked).isNotEmpty().hasOnlyElementsOfType(TransactionResult.Ok.class);
         assertThat(proposed.stateRoot()).isEqualTo(chain.root());
     }
@@ -70,7 +70,7 @@ class ProposedBlockTest {
     void ordinaryVotesAllFit() {
         List<Transaction> deciding = secondVotes("x").subList(0, 1_900);
 
-        assertThat(propose(deciding).receipts()).hasSameSizeAs(deciding);
+        assertThat(propose(deciding).results()).hasSameSizeAs(deciding);
     }
 
     @Test
@@ -91,7 +91,7 @@ class ProposedBlockTest {
 
         Execution proposed = propose(votes(electors.get(0), "x"));
 
-        assertThat(proposed.receipts()).hasSizeGreaterThan(500);
+        assertThat(proposed.results()).hasSizeGreaterThan(500);
         assertThat(proposed.work()).isBetween(Chain.MAX_BLOCK_WORK, Chain.MAX_BLOCK_WORK * 5 / 4);
         assertThat(propose(List.of()).work()).isLessThan(Chain.MAX_BLOCK_WORK / 4);
     }
@@ -141,10 +141,10 @@ class ProposedBlockTest {
                                 : new QuorumOperation.RegisterInstance("e0")))
                 .toList();
 
-        List<TransactionResult> receipts = propose(openings).receipts();
+        List<TransactionResult> results = propose(openings).results();
 
-        assertThat(receipts).hasSizeBetween(5, 20);
-        assertThat(receipts)
+        assertThat(results).hasSizeBetween(5, 20);
+        assertThat(results)
                 .hasOnlyElementsOfType(failing ? TransactionResult.Failed.class : TransactionResult.Ok.class);
     }
 }

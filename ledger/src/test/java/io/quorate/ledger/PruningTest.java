@@ -258,7 +258,7 @@ class PruningTest {
                 transactions.add(chain.transaction(ANNA, operations.toArray(Operation[]::new)));
             }
             chain.block(transactions.toArray(Transaction[]::new))
-                    .forEach(receipt -> assertThat(receipt).isInstanceOf(TransactionResult.Ok.class));
+                    .forEach(result -> assertThat(result).isInstanceOf(TransactionResult.Ok.class));
             long lists = Math.min(block + 1, 2);
             assertThat(chain.queries().usage(ANNA).bytes())
                     .as("at most the lists of this block and of the one before")

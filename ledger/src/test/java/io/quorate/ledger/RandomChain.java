@@ -58,14 +58,14 @@ final class RandomChain {
         return steps;
     }
 
-    /** The state roots of all blocks, and a hash of all receipts and events. */
+    /** The state roots of all blocks, and a hash of all results and events. */
     static List<String> fingerprint(long seed, int blocks) {
         LedgerTestChain chain = fresh();
         List<String> lines = new ArrayList<>();
         Hash seen = Hash.ZERO;
         for (Step step : steps(seed, blocks)) {
-            for (TransactionResult receipt : chain.block(step.time(), step.transactions())) {
-                seen = Sha256.hash(seen.toBytes(), receipt.toBytes());
+            for (TransactionResult result : chain.block(step.time(), step.transactions())) {
+                seen = Sha256.hash(seen.toBytes(), result.toBytes());
             }
             lines.add(chain.root().toHex());
         }

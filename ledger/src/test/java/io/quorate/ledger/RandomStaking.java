@@ -82,7 +82,7 @@ final class RandomStaking {
         }
     }
 
-    /** The state root and the validator set after each step, and a hash of all receipts and events. */
+    /** The state root and the validator set after each step, and a hash of all results and events. */
     static List<String> fingerprint(long seed, int steps) {
         RandomStaking staking = new RandomStaking(new Random(seed));
         List<String> lines = new ArrayList<>();

@@ -63,7 +63,7 @@ class RestoredAtTheLimitTest {
         for (int bytes : new int[] {padding - MARGIN_BYTES, padding}) {
             List<Transaction> block = block(votes, bytes);
             Execution expected = (Execution) executed(block);
-            assertThat(expected.receipts()).hasOnlyElementsOfType(TransactionResult.Ok.class);
+            assertThat(expected.results()).hasOnlyElementsOfType(TransactionResult.Ok.class);
             assertThat(on(restored, block)).isInstanceOfSatisfying(Execution.class, actual -> {
                 assertThat(actual.stateRoot()).isEqualTo(expected.stateRoot());
                 assertThat(actual.work()).isEqualTo(expected.work());

@@ -247,24 +247,24 @@ final class StakingChain {
 
     // ---- blocks
 
-    /** Executes a block with one transaction and returns its receipt. */
+    /** Executes a block with one transaction and returns its result. */
     TransactionResult apply(String name, Operation... operations) {
         return block(false, List.of(transaction(account(name), operations))).get(0);
     }
 
     /** Executes a transaction that must succeed and returns the result of its last operation. */
     Result succeed(String name, Operation... operations) {
-        TransactionResult receipt = apply(name, operations);
-        assertThat(receipt).as("%s", receipt).isInstanceOf(TransactionResult.Ok.class);
-        List<byte[]> results = ((TransactionResult.Ok) receipt).results();
+        TransactionResult result = apply(name, operations);
+        assertThat(result).as("%s", result).isInstanceOf(TransactionResult.Ok.class);
+        List<byte[]> results = ((TransactionResult.Ok) result).results();
         return Ledger.result(results.get(results.size() - 1));
     }
 
     /** Executes a transaction that must fail and returns the failure code. */
     String fail(String name, Operation... operations) {
-        TransactionResult receipt = apply(name, operations);
-        assertThat(receipt).isInstanceOf(TransactionResult.Failed.class);
-        return ((TransactionResult.Failed) receipt).code();
+        TransactionResult result = apply(name, operations);
+        assertThat(result).isInstanceOf(TransactionResult.Failed.class);
+        return ((TransactionResult.Failed) result).code();
     }
 
     void accuse(Evidence evidence) {
@@ -321,13 +321,13 @@ final class StakingChain {
         }
         root = execution.stateRoot();
         assertThat(StateTree.root(state())).isEqualTo(root);
-        for (TransactionResult receipt : execution.receipts()) {
-            history = Sha256.hash(history.toBytes(), receipt.toBytes());
+        for (TransactionResult result : execution.results()) {
+            history = Sha256.hash(history.toBytes(), result.toBytes());
         }
         for (Event event : execution.events()) {
             history = Sha256.hash(history.toBytes(), event.toString().getBytes(StandardCharsets.UTF_8));
         }
-        return execution.receipts();
+        return execution.results();
     }
 
     /** Lets block time pass. */
@@ -371,7 +371,7 @@ final class StakingChain {
         return root;
     }
 
-    /** A hash of all receipts and events so far, in order. */
+    /** A hash of all results and events so far, in order. */
     Hash history() {
         return history;
     }

@@ -98,8 +98,8 @@ class StakingModelTest {
                     expected.get(expected.size() - 1).ifPresent(failures::add);
                 }
                 boolean last = random.nextInt(3) == 0;
-                List<TransactionResult> receipts = chain.block(last, transactions);
-                assertThat(receipts.stream().map(Run::failure).toList())
+                List<TransactionResult> results = chain.block(last, transactions);
+                assertThat(results.stream().map(Run::failure).toList())
                         .as("seed %d: %s", seed, story)
                         .isEqualTo(expected);
                 if (last) {
@@ -110,8 +110,8 @@ class StakingModelTest {
             }
         }
 
-        private static Optional<FailureCode> failure(TransactionResult receipt) {
-            return receipt instanceof TransactionResult.Failed failed
+        private static Optional<FailureCode> failure(TransactionResult result) {
+            return result instanceof TransactionResult.Failed failed
                     ? Optional.of(FailureCode.valueOf(failed.code()))
                     : Optional.empty();
         }

@@ -72,8 +72,8 @@ class WorkLimitTest {
 
         assertThat(chain.tryBlock(chain.time(), five)).isInstanceOf(Outcome.Invalid.class);
         assertThat(chain.block(chain.time(), five.subList(0, 4)))
-                .allSatisfy(receipt -> assertThat(
-                                Failure.of((TransactionResult.Failed) receipt).code())
+                .allSatisfy(result -> assertThat(
+                                Failure.of((TransactionResult.Failed) result).code())
                         .isEqualTo(ChainFailures.WORK_LIMIT_EXCEEDED.code()));
         assertThat(chain.decision("t0").orElseThrow().voteCount()).isOne();
         assertThat(chain.events(QuorumEvents.DECISION_MADE)).isEmpty();
@@ -101,7 +101,7 @@ class WorkLimitTest {
         assertThat(chain.outcome(List.of(small, large))).isInstanceOf(Outcome.Invalid.class);
         Execution execution =
                 (Execution) chain.outcome(List.of(chain.transaction(ANNA, new RegisterInstance("i")), large));
-        assertThat(execution.receipts()).hasOnlyElementsOfType(TransactionResult.Ok.class);
+        assertThat(execution.results()).hasOnlyElementsOfType(TransactionResult.Ok.class);
         assertThat(execution.work()).isGreaterThan(Chain.MAX_BLOCK_WORK);
     }
 }

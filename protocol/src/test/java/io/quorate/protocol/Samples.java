@@ -195,7 +195,7 @@ public final class Samples {
                         round, new View(random.nextLong(round.view().number())), block.id())));
     }
 
-    public TransactionResult receipt() {
+    public TransactionResult result() {
         TransactionId id = new TransactionId(hash());
         if (random.nextBoolean()) {
             return new TransactionResult.Failed(

@@ -121,7 +121,7 @@ public final class StoredSamples {
                 Block.operationCount(transactions),
                 Block.bodySize(transactions),
                 hash("transactions"),
-                hash("receipts"),
+                hash("results"),
                 Hash.of(bytes(random, 32)),
                 set.hash(),
                 set.hash());
@@ -199,9 +199,9 @@ public final class StoredSamples {
                             block.header().stateRoot(),
                             set(epoch.number())))
                     : Optional.empty();
-            List<TransactionResult> receipts = new ArrayList<>();
+            List<TransactionResult> results = new ArrayList<>();
             for (Transaction transaction : block.transactions()) {
-                receipts.add(
+                results.add(
                         random.nextBoolean()
                                 ? new TransactionResult.Ok(transaction.id(), List.of())
                                 : new TransactionResult.Failed(transaction.id(), 0, "kv", "no", new byte[] {1, 2, 3}));
@@ -214,7 +214,7 @@ public final class StoredSamples {
             }
             Commit commit = new Commit(
                     block,
-                    receipts,
+                    results,
                     new StateChanges(changes),
                     events(height),
                     random.nextBoolean() ? Optional.of(certificate(random)) : Optional.empty(),

@@ -228,7 +228,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         }
         first.changes().forEach((key, value) -> entries.compute(key, (same, old) -> value.orElse(null)));
         events = first.events();
-        return first.receipts();
+        return first.results();
     }
 
     private Execution valid(Application.Outcome outcome) {

@@ -57,8 +57,8 @@ record ReceiptTree(
         if (receipt.claim() instanceof Receipt.Execution execution) {
             claim = new Executed(
                     TRANSACTION,
-                    execution.receipt().transaction(),
-                    ResultJson.of(execution.receipt()),
+                    execution.result().transaction(),
+                    ResultJson.of(execution.result()),
                     execution.index(),
                     execution.siblings());
         } else if (receipt.claim() instanceof Receipt.Unexecuted absent) {
@@ -197,7 +197,7 @@ record ReceiptTree(
             @Doc("in the body") int operationCount,
             @Doc("length of the body") int bodyBytes,
             @Doc("Merkle root") Hash transactionsRoot,
-            @Doc("Merkle root") Hash receiptsRoot,
+            @Doc("Merkle root") Hash resultsRoot,
             @Doc("after the block") Hash stateRoot,
             @Doc("of this epoch") Hash validatorsHash,
             @Doc("of the next block's epoch") Hash nextValidatorsHash) {
@@ -214,7 +214,7 @@ record ReceiptTree(
                     header.operationCount(),
                     header.bodySize(),
                     header.transactionsRoot(),
-                    header.receiptsRoot(),
+                    header.resultsRoot(),
                     header.stateRoot(),
                     header.validators(),
                     header.nextValidators());
@@ -233,7 +233,7 @@ record ReceiptTree(
                     operationCount,
                     bodyBytes,
                     transactionsRoot,
-                    receiptsRoot,
+                    resultsRoot,
                     stateRoot,
                     validatorsHash,
                     nextValidatorsHash);

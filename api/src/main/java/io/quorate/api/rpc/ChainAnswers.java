@@ -71,7 +71,7 @@ public final class ChainAnswers {
 
             @Doc("length of the transactions in bytes") int bodyBytes,
             @Doc("Merkle root of its transactions") Hash transactionsRoot,
-            @Doc("Merkle root of the transaction results") Hash receiptsRoot,
+            @Doc("Merkle root of the transaction results") Hash resultsRoot,
             @Doc("root of the state after it") Hash stateRoot,
             @Doc("hash of the set that finalizes it") Hash validatorsHash,
             @Doc("hash of the next set") Hash nextValidatorsHash,
@@ -90,7 +90,7 @@ public final class ChainAnswers {
                     header.operationCount(),
                     header.bodySize(),
                     header.transactionsRoot(),
-                    header.receiptsRoot(),
+                    header.resultsRoot(),
                     header.stateRoot(),
                     header.validators(),
                     header.nextValidators(),

@@ -195,7 +195,7 @@ public final class StateBenchmark implements Runnable {
                     head.height().next(), new Epoch(1), time, genesis.validators(), new ValidatorIndex(0), false);
             Outcome outcome = ledger.execute(store.state(), context, transactions);
             if (!(outcome instanceof Execution execution)
-                    || !execution.receipts().stream().allMatch(TransactionResult.Ok.class::isInstance)) {
+                    || !execution.results().stream().allMatch(TransactionResult.Ok.class::isInstance)) {
                 throw new IllegalStateException("the block is invalid: " + outcome);
             }
             Hash set = genesis.validators().hash();
@@ -218,7 +218,7 @@ public final class StateBenchmark implements Runnable {
             head = Block.of(header, transactions);
             store.commit(new Commit(
                     head,
-                    execution.receipts(),
+                    execution.results(),
                     execution.changes(),
                     execution.events(),
                     Optional.empty(),

@@ -34,7 +34,7 @@ public record ValidatorAccount(
         Epoch jailed,
         Optional<Long> membershipEntry,
         Optional<Long> powerEntry) {
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 1;
 
     /**
      * The consensus keys of a validator.

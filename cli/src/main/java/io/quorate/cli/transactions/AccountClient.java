@@ -105,14 +105,14 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     }
 
     /** A final, successful transaction. */
-    public record Done(TransactionId id, Height height, TransactionResult.Ok receipt) {
+    public record Done(TransactionId id, Height height, TransactionResult.Ok result) {
         /**
          * The result of the transaction's only operation.
          *
          * @throws OperatorException if the result has another type
          */
         public <R extends Result> R result(Class<R> kind) {
-            List<byte[]> results = receipt.results();
+            List<byte[]> results = result.results();
             return Optional.of(results)
                     .filter(all -> all.size() == 1)
                     .flatMap(all -> Done.read(all.get(0)))
@@ -156,17 +156,17 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
             Transaction transaction = OperatorException.check("", () -> builder.sign(account));
             Submission.Final answer = finalized(node, transaction);
             Height height = answer.height();
-            TransactionResult receipt = answer.receipt();
+            TransactionResult result = answer.result();
             if (verifier.isPresent()) {
                 Outcome.Proven proven = execution(node, verifier.get(), transaction);
                 height = proven.under().height();
-                receipt = ((Receipt.Execution) proven.claim()).receipt();
+                result = ((Receipt.Execution) proven.claim()).result();
             }
-            if (receipt instanceof TransactionResult.Failed failed) {
+            if (result instanceof TransactionResult.Failed failed) {
                 throw OperatorException.failure(failed.code() + ": " + schemas.message(failed)
                         + advice(failed.code(), account.publicKey(), List.of(operations)));
             }
-            return new Done(transaction.id(), height, (TransactionResult.Ok) receipt);
+            return new Done(transaction.id(), height, (TransactionResult.Ok) result);
         });
     }
 
@@ -234,6 +234,6 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     /** Executes operations like {@link #perform}, and returns what commands print as JSON. */
     public Submitted submit(Operation... operations) throws InterruptedException {
         Done done = perform(operations);
-        return new Submitted(done.id(), done.height(), ResultJson.of(done.receipt()));
+        return new Submitted(done.id(), done.height(), ResultJson.of(done.result()));
     }
 }

@@ -59,7 +59,7 @@ public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
         Message call = OperatorException.check(
                 "", () -> ProtoJson.parse(ModuleNames.require(schemas, module).call(), message));
         AccountClient.Done done = account.get().perform(schemas, Operation.of(module, call));
-        byte[] result = RpcClient.required(done.receipt().results().stream().findFirst());
+        byte[] result = RpcClient.required(done.result().results().stream().findFirst());
         return new ModuleAnswers.Called(
                 ProtoJson.ofResult(schemas, result),
                 done.height(),

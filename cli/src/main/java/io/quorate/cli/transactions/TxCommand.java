@@ -104,8 +104,8 @@ public final class TxCommand implements Callable<Integer> {
                 .put("id", transaction.toString())
                 .put("status", Status.of(found).name());
         if (found instanceof Submission.Final done) {
-            answer.put("height", done.height().number()).put("ok", done.receipt() instanceof TransactionResult.Ok);
-            if (done.receipt() instanceof TransactionResult.Failed failed) {
+            answer.put("height", done.height().number()).put("ok", done.result() instanceof TransactionResult.Ok);
+            if (done.result() instanceof TransactionResult.Failed failed) {
                 answer.put("code", failed.code());
             }
         }
@@ -118,7 +118,7 @@ public final class TxCommand implements Callable<Integer> {
     static String describe(Submission submission) {
         if (submission instanceof Submission.Final done) {
             return "EXECUTED: "
-                    + (done.receipt() instanceof TransactionResult.Failed failed
+                    + (done.result() instanceof TransactionResult.Failed failed
                             ? "failed with " + failed.code()
                             : "succeeded")
                     + " in block " + done.height();

@@ -137,7 +137,7 @@ public final class RecentObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> applicationEvents,
             Optional<Certificate> certificate) {
         Optional<Duration> latency = Optional.ofNullable(proposals.remove(block.id()))

@@ -72,7 +72,7 @@ public final class LateBlocks implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         dueAt = nanos.getAsLong() + intervalNanos;

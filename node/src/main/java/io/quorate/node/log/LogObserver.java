@@ -177,7 +177,7 @@ public final class LogObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         blocks++;

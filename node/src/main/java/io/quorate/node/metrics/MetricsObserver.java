@@ -208,7 +208,7 @@ public final class MetricsObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Event> events,
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();

@@ -119,10 +119,10 @@ final class Observers implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
-        forEach(observer -> observer.finalized(round, block, receipts, events, certificate));
+        forEach(observer -> observer.finalized(round, block, results, events, certificate));
     }
 
     @Override

@@ -144,10 +144,10 @@ public final class StoreCheck {
                 block,
                 "holds a transaction that is not well signed, or does not match its header");
         transactions += block.transactions().size();
-        Optional<List<TransactionResult>> receipts = store.receipts(height);
+        Optional<List<TransactionResult>> results = store.results(height);
         require(
-                receipts.map(all -> TransactionResult.root(all)
-                                .equals(block.header().receiptsRoot()))
+                results.map(all -> TransactionResult.root(all)
+                                .equals(block.header().resultsRoot()))
                         .orElseGet(() -> cameWithSnapshot(block)),
                 block,
                 "has other results than its header says");

@@ -118,7 +118,7 @@ class LongCertificateTest {
                 journal.sync();
                 store.commit(new Commit(
                         first.block(),
-                        first.receipts(),
+                        first.results(),
                         first.changes(),
                         first.events(),
                         first.finalization(),

@@ -99,7 +99,7 @@ public final class FakeNode implements NodeService, BlockStore {
 
     private final UnverifiedMemory unverified = new UnverifiedMemory(1 << 20);
     private final List<Block> chain = new ArrayList<>();
-    private final List<List<TransactionResult>> receipts = new ArrayList<>();
+    private final List<List<TransactionResult>> resultsByHeight = new ArrayList<>();
     private final List<List<Event>> events = new ArrayList<>();
     private final Map<Long, Certificate> finalizations = new TreeMap<>();
     private final Map<StateKey, byte[]> state = new TreeMap<>();
@@ -131,9 +131,9 @@ public final class FakeNode implements NodeService, BlockStore {
     sealed interface Fate {
         record Refused(Refusal refusal) implements Fate {}
 
-        record Sealed(TransactionResult receipt, List<Event> events) implements Fate {
-            Sealed(TransactionResult receipt) {
-                this(receipt, List.of());
+        record Sealed(TransactionResult result, List<Event> events) implements Fate {
+            Sealed(TransactionResult result) {
+                this(result, List.of());
             }
         }
 
@@ -247,7 +247,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 set);
         Block block = Block.of(header, transactions);
         chain.add(block);
-        receipts.add(List.copyOf(results));
+        resultsByHeight.add(List.copyOf(results));
         events.add(List.copyOf(happened));
         if (height % 2 == 0 && height > 0) {
             Subject subject = Subject.finalize(Round.of(1, height), new View(height - 1), block.id());
@@ -414,7 +414,7 @@ public final class FakeNode implements NodeService, BlockStore {
             return CompletableFuture.completedFuture(Optional.of(refused.refusal()));
         }
         if (fate instanceof Fate.Sealed result) {
-            seal(List.of(transaction), List.of(result.receipt()), result.events());
+            seal(List.of(transaction), List.of(result.result()), result.events());
         }
         return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -431,7 +431,7 @@ public final class FakeNode implements NodeService, BlockStore {
                     location.height(),
                     index,
                     chain.get(height),
-                    receipts.get(height).get(index));
+                    resultsByHeight.get(height).get(index));
         });
     }
 
@@ -634,8 +634,10 @@ public final class FakeNode implements NodeService, BlockStore {
     }
 
     @Override
-    public synchronized Optional<List<TransactionResult>> receipts(Height height) {
-        return height.number() < receipts.size() ? Optional.of(receipts.get((int) height.number())) : Optional.empty();
+    public synchronized Optional<List<TransactionResult>> results(Height height) {
+        return height.number() < resultsByHeight.size()
+                ? Optional.of(resultsByHeight.get((int) height.number()))
+                : Optional.empty();
     }
 
     @Override
@@ -697,7 +699,7 @@ public final class FakeNode implements NodeService, BlockStore {
             }
             Execution done = (Execution) outcome;
             apply(done.changes());
-            return new Fate.Sealed(done.receipts().get(0), done.events());
+            return new Fate.Sealed(done.results().get(0), done.events());
         });
     }
 

@@ -112,7 +112,7 @@ class StrangersCallsTest {
     }
 
     @Test
-    void aLongReceiptIsNotWrittenOnTheThreadThatReportsFinality() {
+    void aLongResultIsNotWrittenOnTheThreadThatReportsFinality() {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2)) {
             Transaction awaited = transaction(rpc, 0);

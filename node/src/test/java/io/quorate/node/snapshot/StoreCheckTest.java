@@ -188,7 +188,7 @@ class StoreCheckTest {
     }
 
     /** Adds an empty block, as a faulty disk or program might. */
-    private static void commit(RocksBlockStore store, Hash receiptsRoot, StateChanges changes) {
+    private static void commit(RocksBlockStore store, Hash resultsRoot, StateChanges changes) {
         BlockHeader head = store.head().orElseThrow().block().header();
         Block block = Block.of(
                 new BlockHeader(
@@ -203,7 +203,7 @@ class StoreCheckTest {
                         0,
                         0,
                         MerkleTree.root(List.of()),
-                        receiptsRoot,
+                        resultsRoot,
                         head.stateRoot(),
                         head.validators(),
                         head.nextValidators()),

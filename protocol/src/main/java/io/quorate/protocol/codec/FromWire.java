@@ -202,9 +202,9 @@ final class FromWire {
                 PublicKey.of(wire.getKey().toByteArray()), new VotingPower(wire.getPower()), wire.getLeaderWeight());
     }
 
-    static List<TransactionResult> receipts(Wire.Receipts wire) {
-        return wire.getReceiptsList().stream()
-                .map(receipt -> TransactionResult.fromBytes(receipt.toByteArray()))
+    static List<TransactionResult> results(Wire.Results wire) {
+        return wire.getResultsList().stream()
+                .map(result -> TransactionResult.fromBytes(result.toByteArray()))
                 .toList();
     }
 

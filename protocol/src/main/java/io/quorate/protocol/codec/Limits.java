@@ -26,7 +26,7 @@ public final class Limits {
     public static final int MAX_BODY_BYTES = Transaction.MAX_EVIDENCE_BYTES;
 
     /** Length of the shortest transaction, in bytes: the fixed parts and one empty operation. */
-    public static final int MIN_TRANSACTION_BYTES = 158;
+    public static final int MIN_TRANSACTION_BYTES = 156;
 
     /** Maximum number of transactions in a {@code TransactionsMessage}. */
     public static final int MAX_PASSED = 1_000;
@@ -45,6 +45,9 @@ public final class Limits {
             new Limits(Signature.MAX_BYTES, MAX_BODY_BYTES, MAX_BODY_BYTES / MIN_TRANSACTION_BYTES, ValidatorSet.LIMIT);
 
     private static final int NUMBER = 1 + 10;
+
+    /** Upper bound of what surrounds evidence in a transaction with an Ed25519 key: expiry, lengths, module and call. */
+    private static final int EVIDENCE_ENVELOPE = MIN_TRANSACTION_BYTES + 64;
 
     private final int signatureBytes;
     private final int bodyBytes;
@@ -180,7 +183,7 @@ public final class Limits {
 
     /** Maximum length of a transaction with evidence, rounded up to whole KiB. A long key and its signature fit too: each of the 2,000 signatures of the evidence takes 3 bytes less than {@link #field} counts. */
     int accusation() {
-        return (MIN_TRANSACTION_BYTES + field(evidence()) + 1023) / 1024 * 1024;
+        return (EVIDENCE_ENVELOPE + evidence() + 1023) / 1024 * 1024;
     }
 
     private int historyQuery() {

@@ -10,7 +10,6 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,7 +82,7 @@ final class ReceiptForm {
             wire.setEntry(entry(entry));
         } else if (receipt.claim() instanceof Receipt.Execution execution) {
             wire.setExecution(Wire.ExecutionClaim.newBuilder()
-                    .setReceipt(ByteString.copyFrom(execution.receipt().toBytes()))
+                    .setResult(ByteString.copyFrom(execution.result().toBytes()))
                     .setIndex(execution.index())
                     .addAllSiblings(execution.siblings().stream()
                             .map(ReceiptForm::bytes)
@@ -169,22 +168,13 @@ final class ReceiptForm {
             case ENTRY -> entry(wire.getEntry());
             case EXECUTION ->
                 new Receipt.Execution(
-                        receipt(wire.getExecution().getReceipt().toByteArray()),
+                        TransactionResult.fromBytes(
+                                wire.getExecution().getResult().toByteArray()),
                         wire.getExecution().getIndex(),
                         hashes(wire.getExecution().getSiblingsList()));
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());
             case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt claims nothing");
         };
-    }
-
-    /**
-     * Refuses other encodings of a receipt: text that is not valid UTF-8 would otherwise be decoded as something else.
-     */
-    private static TransactionResult receipt(byte[] bytes) {
-        TransactionResult receipt = TransactionResult.fromBytes(bytes);
-        FromWire.require(
-                Arrays.equals(receipt.toBytes(), bytes), "the result of a transaction is not in canonical form");
-        return receipt;
     }
 
     private static Receipt.Entry entry(Wire.EntryClaim wire) {

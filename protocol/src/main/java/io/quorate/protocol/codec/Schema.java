@@ -22,7 +22,7 @@ final class Schema {
     private final MessageShape vote;
     private final MessageShape proposal;
     private final MessageShape validatorSet;
-    private final MessageShape receipts;
+    private final MessageShape results;
     private final MessageShape evidence;
     private final MessageShape receipt;
 
@@ -60,8 +60,8 @@ final class Schema {
                         MessageShape.of(
                                 "validator", Field.bytes(1, PublicKey.MAX_BYTES), Field.number(2), Field.number(3)),
                         ValidatorSet.LIMIT));
-        // No length limit: receipts are read only from this node's own disk.
-        receipts = MessageShape.of("list of receipts", Field.bytes(1, Integer.MAX_VALUE, limits.transactions()));
+        // No length limit: results are read only from this node's own disk.
+        results = MessageShape.of("list of results", Field.bytes(1, Integer.MAX_VALUE, limits.transactions()));
 
         receipt = ReceiptForm.shape(certificate, validatorSet);
 
@@ -169,8 +169,8 @@ final class Schema {
         return validatorSet;
     }
 
-    MessageShape receipts() {
-        return receipts;
+    MessageShape results() {
+        return results;
     }
 
     MessageShape evidence() {

@@ -84,14 +84,14 @@ public final class StoredForms {
         return FromWire.validatorSet(Parsing.parse(bytes, SCHEMA.validatorSet(), Wire.ValidatorSet.parser()));
     }
 
-    /** The bytes of a block's receipts, in ledger order. */
-    public static byte[] encode(List<TransactionResult> receipts) {
-        return ToWire.receipts(receipts).toByteArray();
+    /** The bytes of a block's results, in ledger order. */
+    public static byte[] encode(List<TransactionResult> results) {
+        return ToWire.results(results).toByteArray();
     }
 
-    /** Reads a block's receipts. */
-    public static List<TransactionResult> receipts(byte[] bytes) {
-        return FromWire.receipts(Parsing.parse(bytes, SCHEMA.receipts(), Wire.Receipts.parser()));
+    /** Reads a block's results. */
+    public static List<TransactionResult> results(byte[] bytes) {
+        return FromWire.results(Parsing.parse(bytes, SCHEMA.results(), Wire.Results.parser()));
     }
 
     /**

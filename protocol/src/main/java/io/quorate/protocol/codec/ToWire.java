@@ -186,11 +186,10 @@ final class ToWire {
         return wire.build();
     }
 
-    static Wire.Receipts receipts(List<TransactionResult> receipts) {
-        return Wire.Receipts.newBuilder()
-                .addAllReceipts(receipts.stream()
-                        .map(receipt -> shared(receipt.toBytes()))
-                        .toList())
+    static Wire.Results results(List<TransactionResult> results) {
+        return Wire.Results.newBuilder()
+                .addAllResults(
+                        results.stream().map(result -> shared(result.toBytes())).toList())
                 .build();
     }
 

@@ -57,8 +57,8 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
         if (!header.stateRoot().equals(execution.stateRoot())) {
             return Optional.of("state root " + header.stateRoot() + ", not " + execution.stateRoot());
         }
-        if (!header.receiptsRoot().equals(TransactionResult.root(execution.receipts()))) {
-            return Optional.of("its receipts root does not match the execution result");
+        if (!header.resultsRoot().equals(TransactionResult.root(execution.results()))) {
+            return Optional.of("its results root does not match the execution result");
         }
         if (!header.nextValidators().equals(execution.next().hash())) {
             return Optional.of("it names another next validator set");

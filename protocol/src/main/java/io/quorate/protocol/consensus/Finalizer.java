@@ -24,7 +24,7 @@ final class Finalizer {
     /** The work of a block without operations. */
     private static final int BLOCK_WORK = 100;
 
-    /** Results of this size count like one operation, since a step holds receipts and events until it ends. */
+    /** Results of this size count like one operation, since a step holds results and events until it ends. */
     private static final int BYTES_PER_WORK_UNIT = 4_096;
 
     private final ConsensusConfig config;

@@ -142,10 +142,10 @@ final class Proposer {
             outcome = application.propose(state, context, chosen);
         }
         Execution execution = (Execution) outcome;
-        BlockBudget.StopReason end = execution.receipts().size() < chosen.size()
+        BlockBudget.StopReason end = execution.results().size() < chosen.size()
                 ? BlockBudget.StopReason.APPLICATION
                 : choice.full() ? BlockBudget.StopReason.BUDGET : BlockBudget.StopReason.NONE_PENDING;
-        chosen = chosen.subList(0, execution.receipts().size());
+        chosen = chosen.subList(0, execution.results().size());
         Block block = Block.of(header(epoch, parent, context, chosen, execution), chosen);
         tree.addExecuted(block, execution);
         budget.proposed(epoch.round(), now, end);
@@ -168,7 +168,7 @@ final class Proposer {
                 Block.operationCount(chosen),
                 Block.bodySize(chosen),
                 transactionsRoot,
-                TransactionResult.root(execution.receipts()),
+                TransactionResult.root(execution.results()),
                 execution.stateRoot(),
                 epoch.set().hash(),
                 execution.next().hash());

@@ -237,8 +237,8 @@ public final class MemoryBlockStore implements BlockStore {
     }
 
     @Override
-    public Optional<List<TransactionResult>> receipts(Height height) {
-        return kept(height).map(Commit::receipts);
+    public Optional<List<TransactionResult>> results(Height height) {
+        return kept(height).map(Commit::results);
     }
 
     @Override
@@ -368,7 +368,7 @@ public final class MemoryBlockStore implements BlockStore {
         archived.addAll(0, last.held());
         commits.add(new Commit(
                 last.block(),
-                last.receipts(),
+                last.results(),
                 last.changes(),
                 last.events(),
                 last.finalization(),

@@ -33,7 +33,7 @@ public interface Application {
 
     /**
      * Like {@link #execute}, for a leader. If the work would exceed the limit, the result is that of a block with only the
-     * first transactions, at least one. The number of receipts says how many.
+     * first transactions, at least one. The number of results says how many.
      */
     default Outcome propose(ReadableState parent, BlockContext context, List<Transaction> transactions) {
         return execute(parent, context, transactions);
@@ -107,7 +107,7 @@ public interface Application {
      * The result of executing a valid block.
      *
      * @param stateRoot root of the state after the block
-     * @param receipts one for each transaction, in order
+     * @param results one for each transaction, in order
      * @param events the events in order, for subscribers
      * @param next the next epoch's validator set if this is the epoch's last block; otherwise that of the context
      * @param work the metered work of the block, in the application's units; equal on all nodes
@@ -115,21 +115,21 @@ public interface Application {
     record Execution(
             Hash stateRoot,
             StateChanges changes,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Event> events,
             ValidatorSet next,
             long work)
             implements Outcome {
         public Execution {
-            receipts = List.copyOf(receipts);
+            results = List.copyOf(results);
             events = List.copyOf(events);
         }
 
         /** Estimated memory that the result takes until the block is final, in bytes. It differs between nodes: no rule may depend on it. */
         public long footprint() {
             long bytes = changes.footprint();
-            for (TransactionResult receipt : receipts) {
-                bytes += receipt.footprint();
+            for (TransactionResult result : results) {
+                bytes += result.footprint();
             }
             for (Event event : events) {
                 bytes += event.footprint();

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * Stores finalized blocks, their certificates and receipts, and the current state.
+ * Stores finalized blocks, their certificates and results, and the current state.
  *
- * <p>It keeps every block with its receipts and its own finalization, if it has one, and the start of every epoch. An
+ * <p>It keeps every block with its results and its own finalization, if it has one, and the start of every epoch. An
  * operator may remove old blocks, but genesis and each epoch's last block are kept. These always have a finalization,
  * which is enough to prove the validator set of any epoch (see {@code protocol.receipt}).
  *
@@ -69,8 +69,8 @@ public interface BlockStore {
     /** A finalized block by id. */
     Optional<Block> block(BlockId id);
 
-    /** The receipts of a finalized block. */
-    Optional<List<TransactionResult>> receipts(Height height);
+    /** The results of a finalized block. */
+    Optional<List<TransactionResult>> results(Height height);
 
     /** The events of a finalized block, in order; empty if there is no such block. */
     List<Application.Event> events(Height height);
@@ -146,14 +146,14 @@ public interface BlockStore {
      */
     record Commit(
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             StateChanges changes,
             List<Application.Event> events,
             Optional<Certificate> finalization,
             Optional<EpochStart> next,
             List<Certificate> held) {
         public Commit {
-            receipts = List.copyOf(receipts);
+            results = List.copyOf(results);
             events = List.copyOf(events);
             held = List.copyOf(held);
         }

@@ -63,7 +63,7 @@ public interface Observer {
     default void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {}
 

@@ -52,15 +52,15 @@ public final class ReceiptBuilder {
 
     /** The claim that a stored transaction was executed. */
     public static Optional<Executed> claim(BlockStore store, Location location) {
-        return store.receipts(location.height())
-                .filter(receipts -> location.index() < receipts.size())
-                .map(receipts -> {
+        return store.results(location.height())
+                .filter(results -> location.index() < results.size())
+                .map(results -> {
                     List<byte[]> leaves =
-                            receipts.stream().map(TransactionResult::toBytes).toList();
+                            results.stream().map(TransactionResult::toBytes).toList();
                     MerkleProof path = MerkleTree.prove(leaves, location.index());
                     return new Executed(
                             location.height(),
-                            new Receipt.Execution(receipts.get(location.index()), location.index(), path.siblings()));
+                            new Receipt.Execution(results.get(location.index()), location.index(), path.siblings()));
                 });
     }
 

@@ -318,7 +318,7 @@ public final class ReceiptVerifier {
         MerkleProof path = new MerkleProof(execution.index(), header.transactionCount(), execution.siblings());
         require(
                 Check.PROOF,
-                path.proves(header.receiptsRoot(), execution.receipt().toBytes()),
+                path.proves(header.resultsRoot(), execution.result().toBytes()),
                 "block " + header.height() + " is not proven to contain this transaction result");
     }
 

@@ -347,7 +347,7 @@ final class ConsensusEffects implements Effects {
                 .store()
                 .commit(new Commit(
                         block,
-                        execution.receipts(),
+                        execution.results(),
                         execution.changes(),
                         execution.events(),
                         finalization,
@@ -367,13 +367,13 @@ final class ConsensusEffects implements Effects {
             BlockStore store = replicaPorts.store();
             Height height = block.height();
             outbox.afterSync(() -> observer.finalized(
-                    round, block, store.receipts(height).orElseThrow(), store.events(height), finalization));
+                    round, block, store.results(height).orElseThrow(), store.events(height), finalization));
             return;
         }
         // The message to the observer must not keep the changed state until the end of the step.
-        List<TransactionResult> receipts = execution.receipts();
+        List<TransactionResult> results = execution.results();
         List<Event> events = execution.events();
-        outbox.afterSync(() -> observer.finalized(round, block, receipts, events, finalization));
+        outbox.afterSync(() -> observer.finalized(round, block, results, events, finalization));
     }
 
     /** Called when all entries of the journal are restored. */

@@ -19,7 +19,7 @@ import java.nio.charset.StandardCharsets;
  * @param operationCount number of operations in all transactions together
  * @param bodySize length of all transactions together, in bytes
  * @param transactionsRoot Merkle root of the transactions, signatures included
- * @param receiptsRoot Merkle root of the transactions' receipts
+ * @param resultsRoot Merkle root of the transactions' results
  * @param stateRoot root of the state after this block
  * @param validators hash of the validator set of this epoch, which finalizes the block
  * @param nextValidators in the last block of an epoch, the hash of the next epoch's set; otherwise same as {@code
@@ -37,12 +37,12 @@ public record BlockHeader(
         int operationCount,
         int bodySize,
         Hash transactionsRoot,
-        Hash receiptsRoot,
+        Hash resultsRoot,
         Hash stateRoot,
         Hash validators,
         Hash nextValidators) {
     /** The protocol version of this code. */
-    public static final int VERSION = 2;
+    public static final int VERSION = 1;
 
     /**
      * Checks the counts.
@@ -58,7 +58,7 @@ public record BlockHeader(
     /** Length of the canonical form, in bytes. */
     public static final int BYTES = 5 * Integer.BYTES + 3 * Long.BYTES + 7 * Hash.SIZE;
 
-    private static final byte[] DOMAIN = "quorate.header.v2".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] DOMAIN = "quorate.header.v1".getBytes(StandardCharsets.US_ASCII);
 
     /** The canonical form: all fields in order, big-endian, fixed width. It is hashed for the id and sent to peers. */
     public byte[] toBytes() {
@@ -74,7 +74,7 @@ public record BlockHeader(
                 .putInt(operationCount)
                 .putInt(bodySize)
                 .put(transactionsRoot.toBytes())
-                .put(receiptsRoot.toBytes())
+                .put(resultsRoot.toBytes())
                 .put(stateRoot.toBytes())
                 .put(validators.toBytes())
                 .put(nextValidators.toBytes())
@@ -115,7 +115,7 @@ public record BlockHeader(
         return Hash.of(bytes);
     }
 
-    /** The block's id: SHA-256 over the domain tag "quorate.header.v2" and the canonical form. */
+    /** The block's id: SHA-256 over the domain tag "quorate.header.v1" and the canonical form. */
     public BlockId id() {
         return new BlockId(Sha256.hash(DOMAIN, toBytes()));
     }

@@ -37,7 +37,7 @@ public record Receipt(
     /** Maximum number of sets that a transaction is proven missing from. */
     public static final int MAX_GAPS = 16_384;
 
-    /** Maximum length of an entry's value, and of a transaction's receipt, in bytes. */
+    /** Maximum length of an entry's value, and of a transaction's result, in bytes. */
     public static final int MAX_CONTENT_BYTES = 1024 * 1024;
 
     /**
@@ -80,13 +80,13 @@ public record Receipt(
     }
 
     /**
-     * Claims that a transaction was executed, with this receipt.
+     * Claims that a transaction was executed, with this result.
      *
-     * @param receipt the receipt; its canonical bytes are a leaf under the header's receipts root
+     * @param result its canonical bytes are a leaf under the header's results root
      * @param index the transaction's index in the block
      * @param siblings the Merkle path, from the leaf's level up; the header states the number of leaves
      */
-    public record Execution(TransactionResult receipt, int index, List<Hash> siblings) implements Claim {
+    public record Execution(TransactionResult result, int index, List<Hash> siblings) implements Claim {
         /**
          * Copies the list.
          *

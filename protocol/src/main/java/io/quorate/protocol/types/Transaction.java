@@ -1,9 +1,12 @@
 package io.quorate.protocol.types;
 
+import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
+import io.quorate.protocol.types.wire.TransactionWire;
+import io.quorate.protocol.types.wire.TransactionWire.TransactionBody;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
@@ -14,20 +17,10 @@ import java.util.RandomAccess;
 /**
  * A signed batch of operations, which are applied all or none. See ledger.md, Transactions.
  *
- * <p>A transaction is kept as the exact bytes that were received, and never encoded again:
+ * <p>It is the {@code Transaction} of {@code transaction.proto}, kept as the exact bytes that were received. Only the
+ * canonical encoding is accepted, so that a relay can neither alter nor pad what the signature does not cover.
  *
- * <pre>
- *   chain id 32 | sender 32 | salt 16 | expiry 8 | operation count 2 | (length 4 | operation)* | signature 64
- * </pre>
- *
- * <p>That is the form for Ed25519. A longer key goes on after the expiry, and its length names its scheme. The signature then takes all bytes after the operations:
- *
- * <pre>
- *   chain id 32 | start of key 32 | salt 16 | expiry 8 | 0x8000 + key length 2 | rest of key | operation count 2 | ...
- * </pre>
- *
- * <p>All numbers are big-endian. The signature covers a domain tag and all bytes before the signature. Only the
- * application knows what an operation means. Immutable. The signature is not checked here: see {@code Verified}.
+ * <p>Immutable. The signature is not checked here: see {@code Verified}.
  */
 public final class Transaction {
     /** Maximum length of a transaction without evidence, in bytes. */
@@ -48,8 +41,9 @@ public final class Transaction {
     private static final int FOOTPRINT_BYTES = 512;
     private static final int KEY_BYTES = 32;
     private static final int SIGNATURE_BYTES = 64;
-    private static final int LONG_KEY = 0x8000;
-    private static final int FIXED_BYTES = Hash.SIZE + KEY_BYTES + SALT_BYTES + Long.BYTES + Short.BYTES;
+    private static final int BODY = TransactionWire.Transaction.BODY_FIELD_NUMBER;
+    private static final int SIGNATURE = TransactionWire.Transaction.SIGNATURE_FIELD_NUMBER;
+    private static final int OPERATION = TransactionBody.OPERATIONS_FIELD_NUMBER;
     private static final byte[] SIGNING_DOMAIN = "quorate.transaction.v1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] ID_DOMAIN = "quorate.transaction.id.v1".getBytes(StandardCharsets.US_ASCII);
 
@@ -61,62 +55,55 @@ public final class Transaction {
     private final Operations operations;
     private final TransactionId id;
 
-    private Transaction(byte[] bytes, ChainId chain, PublicKey key, BlockTime expiry, Operations operations) {
+    private Transaction(byte[] bytes) {
         this.bytes = bytes;
-        this.chain = chain;
-        this.key = key;
-        this.sender = key.address();
-        this.expiry = expiry;
-        this.operations = operations;
-        this.id = new TransactionId(Sha256.hash(ID_DOMAIN, body()));
+        FieldReader whole = reader(bytes, 0);
+        FieldReader body = whole.message(BODY);
+        int signatureBytes = whole.bytes(SIGNATURE).length;
+        whole.finish();
+        chain = new ChainId(Hash.of(body.bytes(TransactionBody.CHAIN_ID_FIELD_NUMBER)));
+        key = PublicKey.of(body.bytes(TransactionBody.SENDER_FIELD_NUMBER));
+        checkScheme(key.length(), signatureBytes);
+        if (body.bytes(TransactionBody.SALT_FIELD_NUMBER).length != SALT_BYTES) {
+            throw new IllegalArgumentException("a transaction's salt must have " + SALT_BYTES + " bytes");
+        }
+        expiry = new BlockTime(body.number(TransactionBody.EXPIRY_FIELD_NUMBER));
+        operations = new Operations(bytes, body);
+        body.finish();
+        if (operations.size() != 1 && bytes.length > MAX_BYTES) {
+            throw tooLong(bytes, MAX_BYTES);
+        }
+        sender = key.address();
+        id = new TransactionId(Sha256.hash(ID_DOMAIN, body()));
     }
 
     /**
-     * Reads a transaction as it is sent.
+     * Decodes a transaction.
      *
-     * @throws IllegalArgumentException if they are too long, cut short or have bytes left over
+     * @throws IllegalArgumentException if it is malformed, not canonical or over a limit
      */
     public static Transaction fromBytes(byte[] bytes) {
         if (bytes.length > MAX_EVIDENCE_BYTES) {
             throw tooLong(bytes, MAX_EVIDENCE_BYTES);
         }
-        if (bytes.length < FIXED_BYTES + SIGNATURE_BYTES) {
-            throw new IllegalArgumentException("a transaction of " + bytes.length + " bytes is cut short");
-        }
-        byte[] copy = Arrays.copyOf(bytes, bytes.length);
-        ByteBuffer in = ByteBuffer.wrap(copy, 0, copy.length - SIGNATURE_BYTES);
-        ChainId chain = new ChainId(Hash.of(take(in, Hash.SIZE)));
-        byte[] key = take(in, KEY_BYTES);
-        take(in, SALT_BYTES);
-        BlockTime expiry = new BlockTime(in.getLong());
-        int count = Short.toUnsignedInt(in.getShort());
-        if (count > LONG_KEY + PublicKey.ADDRESS_BYTES && count <= LONG_KEY + PublicKey.MAX_BYTES) {
-            key = concat(key, take(in, count - LONG_KEY - KEY_BYTES));
-            checkLength(in, Short.BYTES);
-            count = Short.toUnsignedInt(in.getShort());
-        }
-        if (count > MAX_OPERATIONS) {
+        return new Transaction(bytes.clone());
+    }
+
+    private static FieldReader reader(byte[] bytes, int offset) {
+        return new FieldReader("transaction", bytes, offset, bytes.length);
+    }
+
+    /** A key is Ed25519's, or longer than an address, so that no key is mistaken for the address of another. */
+    private static void checkScheme(int keyBytes, int signatureBytes) {
+        boolean possible = keyBytes == KEY_BYTES
+                ? signatureBytes == SIGNATURE_BYTES
+                : keyBytes > PublicKey.ADDRESS_BYTES
+                        && signatureBytes >= SIGNATURE_BYTES
+                        && signatureBytes <= Signature.MAX_BYTES;
+        if (!possible) {
             throw new IllegalArgumentException(
-                    "a transaction has at most " + MAX_OPERATIONS + " operations, not " + count);
+                    "no scheme has keys of " + keyBytes + " bytes and signatures of " + signatureBytes);
         }
-        if (count != 1 && bytes.length > MAX_BYTES) {
-            throw tooLong(bytes, MAX_BYTES);
-        }
-        int start = in.position();
-        int[] ends = new int[count];
-        for (int i = 0; i < count; i++) {
-            if (in.remaining() < Integer.BYTES) {
-                throw new IllegalArgumentException("operation " + i + " of a transaction is cut short");
-            }
-            int length = in.getInt();
-            checkLength(in, length);
-            ends[i] = in.position() + length;
-            in.position(ends[i]);
-        }
-        if (in.remaining() > (key.length == KEY_BYTES ? 0 : Signature.MAX_BYTES - SIGNATURE_BYTES)) {
-            throw new IllegalArgumentException("a transaction has " + in.remaining() + " bytes left over");
-        }
-        return new Transaction(copy, chain, PublicKey.of(key), expiry, new Operations(copy, start, ends));
     }
 
     /**
@@ -125,29 +112,33 @@ public final class Transaction {
      */
     private static final class Operations extends AbstractList<byte[]> implements RandomAccess {
         private final byte[] whole;
-        private final int start;
-        private final int[] ends;
+        private final int[] offsets;
 
-        Operations(byte[] whole, int start, int[] ends) {
-            this.start = start;
+        Operations(byte[] whole, FieldReader body) {
+            int[] found = new int[1];
+            int count = 0;
+            while (body.has(OPERATION)) {
+                if (count == MAX_OPERATIONS) {
+                    throw new IllegalArgumentException("a transaction has at most " + MAX_OPERATIONS + " operations");
+                }
+                if (count == found.length) {
+                    found = Arrays.copyOf(found, 2 * count);
+                }
+                found[count++] = body.position();
+                body.skip(OPERATION);
+            }
             this.whole = whole;
-            this.ends = ends;
+            this.offsets = Arrays.copyOf(found, count);
         }
 
         @Override
         public byte[] get(int index) {
-            int before = index == 0 ? start : ends[index - 1];
-            return Arrays.copyOfRange(whole, before + Integer.BYTES, ends[index]);
+            return reader(whole, offsets[index]).bytes(OPERATION);
         }
 
         @Override
         public int size() {
-            return ends.length;
-        }
-
-        /** Where the signature begins. */
-        int end() {
-            return ends.length == 0 ? start : ends[ends.length - 1];
+            return offsets.length;
         }
     }
 
@@ -155,62 +146,40 @@ public final class Transaction {
         return new IllegalArgumentException("a transaction has at most " + limit + " bytes, not " + bytes.length);
     }
 
-    private static void checkLength(ByteBuffer in, int length) {
-        if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("a part of a transaction is cut short");
-        }
-    }
-
-    private static byte[] take(ByteBuffer in, int length) {
-        checkLength(in, length);
-        byte[] part = new byte[length];
-        in.get(part);
-        return part;
-    }
-
     /** 16 bytes that distinguish transactions of the same content. */
     public record Salt(long high, long low) {}
 
     /** A transaction that is not signed yet. {@code sender} is the whole key, not its address. */
     public record Draft(ChainId chain, PublicKey sender, Salt salt, BlockTime expiry, List<byte[]> operations) {
-        /** The body's bytes, before the signature. */
-        private byte[] body() {
-            byte[] key = sender.toBytes();
-            if (key.length != KEY_BYTES && key.length <= PublicKey.ADDRESS_BYTES) {
-                throw new IllegalArgumentException("no scheme has keys of " + key.length + " bytes");
-            }
-            int rest = key.length - KEY_BYTES;
-            int size = FIXED_BYTES + (rest == 0 ? 0 : Short.BYTES + rest);
-            for (byte[] operation : operations) {
-                size = Math.addExact(size, Integer.BYTES + operation.length);
-            }
-            ByteBuffer out = ByteBuffer.allocate(size)
-                    .put(chain.hash().toBytes())
-                    .put(key, 0, KEY_BYTES)
-                    .putLong(salt.high())
-                    .putLong(salt.low())
-                    .putLong(expiry.millis());
-            if (rest > 0) {
-                out.putShort((short) (LONG_KEY + key.length)).put(key, KEY_BYTES, rest);
-            }
-            out.putShort((short) operations.size());
-            for (byte[] operation : operations) {
-                out.putInt(operation.length).put(operation);
-            }
-            return out.array();
+        private TransactionBody body() {
+            TransactionBody.Builder body = TransactionBody.newBuilder()
+                    .setChainId(ByteString.copyFrom(chain.hash().toBytes()))
+                    .setSender(ByteString.copyFrom(sender.toBytes()))
+                    .setSalt(ByteString.copyFrom(ByteBuffer.allocate(SALT_BYTES)
+                            .putLong(salt.high())
+                            .putLong(salt.low())
+                            .array()))
+                    .setExpiry(expiry.millis());
+            operations.forEach(operation -> body.addOperations(ByteString.copyFrom(operation)));
+            return body.build();
         }
 
+        /** What the sender must sign: domain tag and body. */
         public byte[] signingBytes() {
-            return concat(SIGNING_DOMAIN, body());
+            return concat(SIGNING_DOMAIN, body().toByteArray());
         }
 
         /**
          * The transaction with its signature.
          *
-         * @throws IllegalArgumentException if a limit is broken
+         * @throws IllegalArgumentException if a limit is exceeded
          */
         public Transaction signed(Signature signature) {
-            return fromBytes(concat(body(), signature.toBytes()));
+            return fromBytes(TransactionWire.Transaction.newBuilder()
+                    .setBody(body().toByteString())
+                    .setSignature(ByteString.copyFrom(signature.toBytes()))
+                    .build()
+                    .toByteArray());
         }
     }
 
@@ -221,7 +190,7 @@ public final class Transaction {
     }
 
     private byte[] body() {
-        return Arrays.copyOf(bytes, operations.end());
+        return reader(bytes, 0).bytes(BODY);
     }
 
     /** All bytes, signature included. The array is shared for speed: never change it. */
@@ -234,9 +203,10 @@ public final class Transaction {
         return bytes.length;
     }
 
-    /** Upper bound of the memory it takes, in bytes: its content, its fields, and the end offset of each operation. */
+    /** Upper bound of the memory it takes, in bytes: its content, its fields, and the offset of each operation. */
     public long footprint() {
-        return FOOTPRINT_BYTES + 2L * bytes.length;
+        // An offset takes 4 bytes, and an operation at least 2 on the wire.
+        return FOOTPRINT_BYTES + 2L * (bytes.length + operations.size());
     }
 
     /** What the sender signed: domain tag and body. */
@@ -246,7 +216,9 @@ public final class Transaction {
 
     /** The sender's signature. */
     public Signature signature() {
-        return Signature.of(Arrays.copyOfRange(bytes, operations.end(), bytes.length));
+        FieldReader whole = reader(bytes, 0);
+        whole.skip(BODY);
+        return Signature.of(whole.bytes(SIGNATURE));
     }
 
     public ChainId chain() {
@@ -273,7 +245,7 @@ public final class Transaction {
         return expiry;
     }
 
-    /** The operations, encoded by the application. Each call of {@code get} makes a copy. */
+    /** Each an encoded {@code quorate.chain.Operation} of {@code chain.proto}. Every {@code get} makes a copy. */
     public List<byte[]> operations() {
         return operations;
     }

@@ -1,22 +1,24 @@
 package io.quorate.protocol.types;
 
+import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleTree;
-import java.nio.ByteBuffer;
+import io.quorate.protocol.types.wire.TransactionWire;
+import io.quorate.protocol.types.wire.TransactionWire.TransactionResult.Failure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The result of executing a transaction. Its canonical bytes are a leaf under the block's receipts root. */
+/** The result of executing a transaction. Its canonical bytes are a leaf under the block's results root. */
 public sealed interface TransactionResult {
-    /** Estimated memory of a receipt's objects, without the bytes in them. */
+    /** Estimated memory of a result's objects, without the bytes in them. */
     long FOOTPRINT_BYTES = 128;
 
     TransactionId transaction();
 
-    /** All operations were applied. There is a result for each, encoded by the application. */
+    /** All operations were applied. There is a result for each: an encoded {@code quorate.chain.OperationResult}. */
     record Ok(TransactionId transaction, List<byte[]> results) implements TransactionResult {
         @Override
         public String toString() {
@@ -31,7 +33,7 @@ public sealed interface TransactionResult {
      * @param operation the index of the operation, from 0
      * @param module the module that the operation calls; empty if it names none of the chain
      * @param code a stable identifier, such as {@code NOT_OWNER}
-     * @param details typed values, encoded by the application
+     * @param details an encoded {@code quorate.chain.FailureDetails}
      */
     @SuppressWarnings("ArrayRecordComponent") // copied, and compared by content
     record Failed(TransactionId transaction, int operation, String module, String code, byte[] details)
@@ -73,42 +75,25 @@ public sealed interface TransactionResult {
         return 2 * FOOTPRINT_BYTES + ((Failed) this).details.length;
     }
 
-    /** The canonical form: id, then 0 and the results or 1 and the failure, every part length-prefixed, big-endian. */
+    /** The canonical encoding: the {@code TransactionResult} of {@code transaction.proto}. */
     default byte[] toBytes() {
+        TransactionWire.TransactionResult.Builder wire = TransactionWire.TransactionResult.newBuilder()
+                .setTransactionId(ByteString.copyFrom(transaction().hash().toBytes()));
         if (this instanceof Ok ok) {
-            int size = Hash.SIZE + 1 + Short.BYTES;
-            for (byte[] result : ok.results()) {
-                size += Integer.BYTES + result.length;
-            }
-            ByteBuffer out = ByteBuffer.allocate(size)
-                    .put(transaction().hash().toBytes())
-                    .put((byte) 0)
-                    .putShort((short) ok.results().size());
-            for (byte[] result : ok.results()) {
-                out.putInt(result.length).put(result);
-            }
-            return out.array();
+            ok.results().forEach(result -> wire.addResults(ByteString.copyFrom(result)));
+        } else if (this instanceof Failed failed) {
+            wire.setFailure(Failure.newBuilder()
+                    .setOperation(failed.operation())
+                    .setModule(failed.module())
+                    .setCode(failed.code())
+                    .setDetails(ByteString.copyFrom(failed.details)));
         }
-        Failed failed = (Failed) this;
-        byte[] module = failed.module().getBytes(StandardCharsets.UTF_8);
-        byte[] code = failed.code().getBytes(StandardCharsets.UTF_8);
-        byte[] details = failed.details;
-        return ByteBuffer.allocate(Hash.SIZE + 1 + 4 * Integer.BYTES + module.length + code.length + details.length)
-                .put(transaction().hash().toBytes())
-                .put((byte) 1)
-                .putInt(failed.operation())
-                .putInt(module.length)
-                .put(module)
-                .putInt(code.length)
-                .put(code)
-                .putInt(details.length)
-                .put(details)
-                .array();
+        return wire.build().toByteArray();
     }
 
-    /** The Merkle root of a block's receipts, as its header has it. */
-    static Hash root(List<TransactionResult> receipts) {
-        return MerkleTree.root(receipts.stream().map(TransactionResult::toBytes).toList());
+    /** The Merkle root of a block's results, as its header has it. */
+    static Hash root(List<TransactionResult> results) {
+        return MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList());
     }
 
     /**
@@ -117,42 +102,36 @@ public sealed interface TransactionResult {
      * @throws IllegalArgumentException if it is malformed
      */
     static TransactionResult fromBytes(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        TransactionId transaction = new TransactionId(Hash.of(take(in, Hash.SIZE)));
-        TransactionResult receipt;
-        byte tag = take(in, 1)[0];
-        if (tag == 0) {
-            int count =
-                    Short.toUnsignedInt(ByteBuffer.wrap(take(in, Short.BYTES)).getShort());
-            List<byte[]> results = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                results.add(take(in, integer(in)));
+        FieldReader in = new FieldReader("transaction result", bytes, 0, bytes.length);
+        TransactionId id =
+                new TransactionId(Hash.of(in.bytes(TransactionWire.TransactionResult.TRANSACTION_ID_FIELD_NUMBER)));
+        if (in.has(TransactionWire.TransactionResult.FAILURE_FIELD_NUMBER)) {
+            Failed failed = failed(id, in.message(TransactionWire.TransactionResult.FAILURE_FIELD_NUMBER));
+            // Also catches invalid UTF-8, and an index that does not fit.
+            if (!Arrays.equals(failed.toBytes(), bytes)) {
+                throw new IllegalArgumentException("a transaction result is not in canonical form");
             }
-            receipt = new Ok(transaction, List.copyOf(results));
-        } else if (tag == 1) {
-            int operation = integer(in);
-            String module = new String(take(in, integer(in)), StandardCharsets.UTF_8);
-            String code = new String(take(in, integer(in)), StandardCharsets.UTF_8);
-            receipt = new Failed(transaction, operation, module, code, take(in, integer(in)));
-        } else {
-            throw new IllegalArgumentException("a receipt is tagged 0 or 1, not " + tag);
+            return failed;
         }
-        if (in.hasRemaining()) {
-            throw new IllegalArgumentException("a receipt has " + in.remaining() + " bytes left over");
+        List<byte[]> results = new ArrayList<>();
+        while (in.has(TransactionWire.TransactionResult.RESULTS_FIELD_NUMBER)
+                && results.size() < Transaction.MAX_OPERATIONS) {
+            results.add(in.bytes(TransactionWire.TransactionResult.RESULTS_FIELD_NUMBER));
         }
-        return receipt;
+        in.finish();
+        return new Ok(id, List.copyOf(results));
     }
 
-    private static int integer(ByteBuffer in) {
-        return ByteBuffer.wrap(take(in, Integer.BYTES)).getInt();
+    private static Failed failed(TransactionId id, FieldReader in) {
+        return new Failed(
+                id,
+                (int) in.number(Failure.OPERATION_FIELD_NUMBER),
+                new String(orEmpty(in, Failure.MODULE_FIELD_NUMBER), StandardCharsets.UTF_8),
+                new String(orEmpty(in, Failure.CODE_FIELD_NUMBER), StandardCharsets.UTF_8),
+                orEmpty(in, Failure.DETAILS_FIELD_NUMBER));
     }
 
-    private static byte[] take(ByteBuffer in, int length) {
-        if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("a receipt is cut short");
-        }
-        byte[] part = new byte[length];
-        in.get(part);
-        return part;
+    private static byte[] orEmpty(FieldReader in, int field) {
+        return in.has(field) ? in.bytes(field) : new byte[0];
     }
 }

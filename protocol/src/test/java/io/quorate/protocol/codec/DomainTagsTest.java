@@ -24,7 +24,7 @@ class DomainTagsTest {
                         "quorate.vote.v1",
                         "quorate.transaction.v1",
                         "quorate.transaction.id.v1",
-                        "quorate.header.v2",
+                        "quorate.header.v1",
                         "quorate.set.v1");
         for (int a = 0; a < tags.size(); a++) {
             for (int b = 0; b < tags.size(); b++) {

@@ -95,7 +95,7 @@ class GoldenTest {
             VOTE, HEADER, MerkleTree.prove(List.of(TRANSACTION.bytes()), 0), TRANSACTION);
     private static final Evidence COLLUSION =
             Evidence.of(FINALIZATION, NULLIFICATION).orElseThrow();
-    private static final List<TransactionResult> RECEIPTS = List.of(
+    private static final List<TransactionResult> RESULTS = List.of(
             new TransactionResult.Ok(TRANSACTION.id(), List.of(new byte[] {1, 2}, new byte[0])),
             new TransactionResult.Failed(new TransactionId(filled(0x99)), 3, "kv", "NOT_OWNER", new byte[] {2}));
 
@@ -115,7 +115,7 @@ class GoldenTest {
             Optional.empty(),
             List.of(new Receipt.Step(HEADER, FINALIZATION, SET)),
             List.of(),
-            new Receipt.Execution(RECEIPTS.get(1), 0, List.of(filled(0xd4))),
+            new Receipt.Execution(RESULTS.get(1), 0, List.of(filled(0xd4))),
             Hash.ZERO));
 
     private static final HistoryAnswer ANSWER = new HistoryAnswer(
@@ -145,8 +145,8 @@ class GoldenTest {
         Golden.check("block-id", HEADER.id().hash().toBytes());
         Golden.check("transaction", TRANSACTION.bytes());
         Golden.check("transaction-id", TRANSACTION.id().hash().toBytes());
-        Golden.check("receipt-ok", RECEIPTS.get(0).toBytes());
-        Golden.check("receipt-failed", RECEIPTS.get(1).toBytes());
+        Golden.check("result-ok", RESULTS.get(0).toBytes());
+        Golden.check("result-failed", RESULTS.get(1).toBytes());
         Golden.check("validator-set-hash", SET.hash().toBytes());
     }
 
@@ -154,9 +154,9 @@ class GoldenTest {
     void hashedEncodingsAreDecoded() {
         assertThat(BlockHeader.fromBytes(Golden.read("header"))).isEqualTo(HEADER);
         assertThat(Transaction.fromBytes(Golden.read("transaction"))).isEqualTo(TRANSACTION);
-        assertThat(TransactionResult.fromBytes(Golden.read("receipt-failed"))).isEqualTo(RECEIPTS.get(1));
-        assertThat(TransactionResult.fromBytes(Golden.read("receipt-ok")).toBytes())
-                .isEqualTo(RECEIPTS.get(0).toBytes());
+        assertThat(TransactionResult.fromBytes(Golden.read("result-failed"))).isEqualTo(RESULTS.get(1));
+        assertThat(TransactionResult.fromBytes(Golden.read("result-ok")).toBytes())
+                .isEqualTo(RESULTS.get(0).toBytes());
     }
 
     static Stream<Message> messages() {
@@ -224,7 +224,7 @@ class GoldenTest {
                         StoredForms::evidence),
                 new Stored<>(
                         "evidence-conflicting-certificates", COLLUSION, StoredForms::encode, StoredForms::evidence),
-                new Stored<>("stored-receipts", RECEIPTS, StoredForms::encode, StoredForms::receipts));
+                new Stored<>("stored-results", RESULTS, StoredForms::encode, StoredForms::results));
     }
 
     private static Hash filled(int value) {

@@ -133,7 +133,7 @@ class LimitsTest {
 
     /** The longest transaction, at the deepest place in the largest block. */
     private static Evidence deepestEvidence() {
-        Transaction longest = transaction(Transaction.MAX_BYTES - Limits.MIN_TRANSACTION_BYTES);
+        Transaction longest = transactionOfSize(Transaction.MAX_BYTES);
         int count = Integer.MAX_VALUE;
         List<Hash> path = Collections.nCopies(Limits.MAX_PATH, Hash.ZERO);
         BlockHeader header = new BlockHeader(
@@ -198,7 +198,7 @@ class LimitsTest {
 
     private static List<Transaction> largestTransactions() {
         int each = Limits.MAX_PASSED_BYTES / Limits.MAX_PASSED;
-        return Collections.nCopies(Limits.MAX_PASSED, transaction(each - Limits.MIN_TRANSACTION_BYTES));
+        return Collections.nCopies(Limits.MAX_PASSED, transactionOfSize(each));
     }
 
     private static Transaction transaction(int operationBytes) {
@@ -234,12 +234,12 @@ class LimitsTest {
     void onlyASingleOperationMayExceedTheTransactionLimitToCarryEvidence() {
         for (int length : new int[] {64, 1_462, Signature.MAX_BYTES}) {
             byte[] evidence = StoredForms.encode(largestEvidence(Signature.of(new byte[length])));
-            assertThat(transaction(evidence.length + 16).size())
+            assertThat(transaction(evidence.length + 48).size())
                     .as("signatures of %s bytes", length)
                     .isGreaterThan(Transaction.MAX_BYTES)
                     .isLessThanOrEqualTo(Limits.accusation(scheme(length)));
         }
-        assertThat(transaction(StoredForms.encode(deepestEvidence()).length + 16)
+        assertThat(transaction(StoredForms.encode(deepestEvidence()).length + 48)
                         .size())
                 .isLessThanOrEqualTo(Limits.accusation(scheme(64)));
         assertThatThrownBy(() -> transaction(Transaction.MAX_EVIDENCE_BYTES))
@@ -351,5 +351,10 @@ class LimitsTest {
         Message pass = new Message.TransactionsMessage(
                 Optional.empty(), Collections.nCopies(Limits.MAX_PASSED, transaction(Transaction.MAX_BYTES / 2)));
         assertThatThrownBy(() -> WireCodec.encode(pass)).isInstanceOf(IllegalStateException.class);
+    }
+
+    private static Transaction transactionOfSize(int size) {
+        int overhead = transaction(size).size() - size;
+        return transaction(size - overhead);
     }
 }

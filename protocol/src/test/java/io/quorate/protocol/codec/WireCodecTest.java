@@ -49,7 +49,7 @@ class WireCodecTest {
                         .as("seed %d %s", seed, stored)
                         .isEqualTo(bytes);
                 if (!(stored.value() instanceof List<?>)) {
-                    // Receipts contain arrays, whose equals compares identity.
+                    // Results contain arrays, whose equals compares identity.
                     assertThat((Object) stored.read(bytes))
                             .as("seed %d %s", seed, stored)
                             .isEqualTo(stored.value());
@@ -59,8 +59,8 @@ class WireCodecTest {
     }
 
     private static List<Stored<?>> stored(Samples samples) {
-        List<TransactionResult> receipts =
-                Stream.generate(samples::receipt).limit(5).toList();
+        List<TransactionResult> results =
+                Stream.generate(samples::result).limit(5).toList();
         return List.of(
                 new Stored<>("block", samples.block(), StoredForms::encode, StoredForms::block),
                 new Stored<>("certificate", samples.certificate(), StoredForms::encode, StoredForms::certificate),
@@ -70,7 +70,7 @@ class WireCodecTest {
                 new Stored<>("conflict", samples.evidence().get(0), StoredForms::encode, StoredForms::evidence),
                 new Stored<>("bad header", samples.evidence().get(1), StoredForms::encode, StoredForms::evidence),
                 new Stored<>("bad transaction", samples.evidence().get(2), StoredForms::encode, StoredForms::evidence),
-                new Stored<>("receipts", receipts, StoredForms::encode, StoredForms::receipts));
+                new Stored<>("results", results, StoredForms::encode, StoredForms::results));
     }
 
     @Test

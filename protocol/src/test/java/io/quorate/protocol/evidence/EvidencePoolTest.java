@@ -69,7 +69,7 @@ class EvidencePoolTest {
                 drawn.operationCount(),
                 drawn.bodySize(),
                 drawn.transactionsRoot(),
-                drawn.receiptsRoot(),
+                drawn.resultsRoot(),
                 drawn.stateRoot(),
                 drawn.validators(),
                 drawn.nextValidators());

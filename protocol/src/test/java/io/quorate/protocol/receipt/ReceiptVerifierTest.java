@@ -105,13 +105,13 @@ class ReceiptVerifierTest {
     @Test
     void aTransactionIsProvenWithItsResult() {
         for (long height = 1; height <= CHAIN.top(); height++) {
-            List<TransactionResult> receipts =
-                    CHAIN.store.receipts(new Height(height)).orElseThrow();
-            for (int i = 0; i < receipts.size(); i++) {
+            List<TransactionResult> results =
+                    CHAIN.store.results(new Height(height)).orElseThrow();
+            for (int i = 0; i < results.size(); i++) {
                 Receipt.Claim claim = proven(CHAIN.execution(height, i), NO_PIN).claim();
 
-                assertThat(((Receipt.Execution) claim).receipt().toBytes())
-                        .isEqualTo(receipts.get(i).toBytes());
+                assertThat(((Receipt.Execution) claim).result().toBytes())
+                        .isEqualTo(results.get(i).toBytes());
             }
         }
         assertThat(ReceiptBuilder.claim(CHAIN.store, new Location(new Height(4), 0)))
@@ -307,7 +307,7 @@ class ReceiptVerifierTest {
                 like.operationCount(),
                 like.bodySize(),
                 like.transactionsRoot(),
-                like.receiptsRoot(),
+                like.resultsRoot(),
                 new SmallTree().with("colour", "blue").root(),
                 set.hash(),
                 set.hash());
@@ -357,7 +357,7 @@ class ReceiptVerifierTest {
                 header.operationCount(),
                 header.bodySize(),
                 header.transactionsRoot(),
-                header.receiptsRoot(),
+                header.resultsRoot(),
                 header.stateRoot(),
                 header.validators(),
                 header.nextValidators());
@@ -373,7 +373,7 @@ class ReceiptVerifierTest {
                 header.operationCount(),
                 header.bodySize(),
                 header.transactionsRoot(),
-                header.receiptsRoot(),
+                header.resultsRoot(),
                 header.stateRoot(),
                 header.validators(),
                 header.nextValidators());
@@ -620,11 +620,11 @@ class ReceiptVerifierTest {
         Receipt.Execution first = (Receipt.Execution) receipt.claim();
         Receipt.Execution second = (Receipt.Execution) CHAIN.execution(3, 1).claim();
 
-        refused(with(receipt, new Receipt.Execution(second.receipt(), 0, first.siblings())), Check.PROOF);
+        refused(with(receipt, new Receipt.Execution(second.result(), 0, first.siblings())), Check.PROOF);
         for (int index : new int[] {1, 2, 3, 4, 1 << 30}) {
-            refused(with(receipt, new Receipt.Execution(first.receipt(), index, first.siblings())), Check.PROOF);
+            refused(with(receipt, new Receipt.Execution(first.result(), index, first.siblings())), Check.PROOF);
         }
-        refused(with(receipt, new Receipt.Execution(first.receipt(), 0, List.of())), Check.PROOF);
+        refused(with(receipt, new Receipt.Execution(first.result(), 0, List.of())), Check.PROOF);
         // A block without transactions has no results.
         refused(with(HONEST, first), Check.PROOF);
     }

@@ -353,7 +353,7 @@ class AccusationTest {
                         header.operationCount(),
                         header.bodySize(),
                         header.transactionsRoot(),
-                        header.receiptsRoot(),
+                        header.resultsRoot(),
                         Sha256.hash(new byte[] {66}),
                         header.validators(),
                         header.nextValidators()),

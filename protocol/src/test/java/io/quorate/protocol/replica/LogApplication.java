@@ -60,7 +60,7 @@ class LogApplication implements Application {
         }
         Hash root = Hash.of(parent.get(ROOT).orElseThrow());
         TreeMap<StateKey, Optional<byte[]>> changes = new TreeMap<>();
-        List<TransactionResult> receipts = new ArrayList<>();
+        List<TransactionResult> results = new ArrayList<>();
         for (Transaction transaction : transactions) {
             Optional<Refusal> refusal = refuse(parent, context.time(), transaction);
             if (refusal.isPresent() || changes.containsKey(seen(transaction.id()))) {
@@ -75,9 +75,9 @@ class LogApplication implements Application {
                 }
             }
             root = Sha256.hash(root.toBytes(), transaction.id().hash().toBytes());
-            receipts.add(new TransactionResult.Ok(transaction.id(), List.of()));
+            results.add(new TransactionResult.Ok(transaction.id(), List.of()));
         }
-        return execution(root, changes, receipts, next(context));
+        return execution(root, changes, results, next(context));
     }
 
     private ValidatorSet next(BlockContext context) {
@@ -90,10 +90,10 @@ class LogApplication implements Application {
     private static Execution execution(
             Hash root,
             SortedMap<StateKey, Optional<byte[]>> changes,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             ValidatorSet next) {
         changes.put(ROOT, Optional.of(root.toBytes()));
-        return new Execution(root, new StateChanges(changes), receipts, List.of(), next, 0);
+        return new Execution(root, new StateChanges(changes), results, List.of(), next, 0);
     }
 
     @Override

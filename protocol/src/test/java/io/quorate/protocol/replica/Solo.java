@@ -379,7 +379,7 @@ final class Solo implements Network {
             public void finalized(
                     Round round,
                     Block block,
-                    List<io.quorate.protocol.types.TransactionResult> receipts,
+                    List<io.quorate.protocol.types.TransactionResult> results,
                     List<Application.Event> events,
                     Optional<Certificate> certificate) {
                 record("final " + name(block.id()));

@@ -69,7 +69,7 @@ final class Forgery {
                             operationCount,
                             bodySize,
                             transactionsRoot,
-                            honest.receiptsRoot(),
+                            honest.resultsRoot(),
                             stateRoot,
                             honest.validators(),
                             nextValidators),

@@ -30,7 +30,7 @@ final class ChainCheck {
     /** Transactions that nodes create themselves, without a client. */
     private final Predicate<Transaction> createdByNode;
 
-    private record Finalized(Block block, List<TransactionResult> receipts) {}
+    private record Finalized(Block block, List<TransactionResult> results) {}
 
     ChainCheck(Genesis genesis, Predicate<Transaction> validSignature, Predicate<Transaction> createdByNode) {
         this.epochCheck = new EpochCheck(genesis);
@@ -60,8 +60,8 @@ final class ChainCheck {
                     "at height " + block.height() + " node " + node + " finalized " + block + ", another "
                             + other.block());
         }
-        if (!results.equals(other.receipts()) && !sameBytes(results, other.receipts())) {
-            throw new Violation(Invariant.EQUAL_STATES, "node " + node + " has other receipts for " + block);
+        if (!results.equals(other.results()) && !sameBytes(results, other.results())) {
+            throw new Violation(Invariant.EQUAL_STATES, "node " + node + " has other results for " + block);
         }
     }
 

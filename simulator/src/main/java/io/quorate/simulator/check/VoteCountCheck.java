@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Counts votes independently of the ledger, from transactions and receipts alone. Checks who owns an instance, who has
+ * Counts votes independently of the ledger, from transactions and results alone. Checks who owns an instance, who has
  * voted or committed, and which decisions are made. See ledger.md, Decisions and Secret ballots.
  */
 final class VoteCountCheck {
@@ -41,10 +41,10 @@ final class VoteCountCheck {
         this.chain = chain;
     }
 
-    /** Takes the next block of the chain with its receipts. */
-    void add(Block block, List<TransactionResult> receipts) {
-        for (int i = 0; i < receipts.size(); i++) {
-            if (receipts.get(i) instanceof TransactionResult.Ok ok) {
+    /** Takes the next block of the chain with its results. */
+    void add(Block block, List<TransactionResult> results) {
+        for (int i = 0; i < results.size(); i++) {
+            if (results.get(i) instanceof TransactionResult.Ok ok) {
                 Transaction transaction = block.transactions().get(i);
                 for (int part = 0; part < ok.results().size(); part++) {
                     if (Operation.isFor(

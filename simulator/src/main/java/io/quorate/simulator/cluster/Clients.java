@@ -270,11 +270,11 @@ final class Clients {
         }
     }
 
-    void finalized(SimulatedNode node, Block block, List<TransactionResult> receipts) {
-        moduleClients.finalized(node, receipts);
+    void finalized(SimulatedNode node, Block block, List<TransactionResult> results) {
+        moduleClients.finalized(node, results);
         storeReader.finalized(block.height());
         if (!block.transactions().isEmpty()) {
-            storeClients.forEach(client -> client.finalized(node, receipts));
+            storeClients.forEach(client -> client.finalized(node, results));
         }
     }
 

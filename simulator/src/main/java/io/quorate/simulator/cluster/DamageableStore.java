@@ -85,8 +85,8 @@ final class DamageableStore implements BlockStore {
     }
 
     @Override
-    public Optional<List<TransactionResult>> receipts(Height height) {
-        return store.receipts(height);
+    public Optional<List<TransactionResult>> results(Height height) {
+        return store.results(height);
     }
 
     @Override

@@ -65,7 +65,7 @@ final class DeterminismCheck extends SharedGenesis {
                     block.time(),
                     block.proposer(),
                     block.lastOfEpoch(),
-                    List.copyOf(transactions.subList(0, execution.receipts().size())));
+                    List.copyOf(transactions.subList(0, execution.results().size())));
             Optional.ofNullable(first.putIfAbsent(inputs, execution))
                     .ifPresent(earlier -> compare(block.height(), earlier, execution));
             if (first.size() > MAX_EXECUTIONS) {

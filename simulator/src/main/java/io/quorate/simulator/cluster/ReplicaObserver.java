@@ -150,12 +150,12 @@ final class ReplicaObserver implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Application.Event> events,
             Optional<Certificate> certificate) {
         finalized = round;
         if (node.isHonest()) {
-            world.checker().finalized(node.validator(), block, receipts);
+            world.checker().finalized(node.validator(), block, results);
             world.addToFingerprint(node, block.id().hash().hashCode());
             world.progressCheck()
                     .ifPresent(progressCheck -> progressCheck.finalized(
@@ -166,7 +166,7 @@ final class ReplicaObserver implements Observer {
             if (node.store().height().equals(block.height())) {
                 checkRoot(block);
             }
-            world.clients().finalized(node, block, receipts);
+            world.clients().finalized(node, block, results);
         }
         world.report(observer -> observer.finalized(world.queue().now(), node.number(), round, block));
     }

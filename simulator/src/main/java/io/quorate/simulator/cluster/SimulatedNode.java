@@ -390,10 +390,10 @@ final class SimulatedNode {
                 world.checker()
                         .kept(
                                 store.block(kept).orElseThrow(),
-                                store.receipts(kept).orElseThrow());
+                                store.results(kept).orElseThrow());
             } else {
                 Commit commit = world.archive().at(kept).orElseThrow();
-                world.checker().kept(commit.block(), commit.receipts());
+                world.checker().kept(commit.block(), commit.results());
             }
         }
     }

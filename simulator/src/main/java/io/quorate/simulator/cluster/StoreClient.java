@@ -124,13 +124,13 @@ final class StoreClient {
         }
     }
 
-    void finalized(SimulatedNode node, List<TransactionResult> receipts) {
+    void finalized(SimulatedNode node, List<TransactionResult> results) {
         if (pending.isEmpty() || pending.get().at() != node) {
             return;
         }
-        for (TransactionResult receipt : receipts) {
-            if (receipt.transaction().equals(pending.get().transaction())) {
-                pending.get().call().answer(response(receipt), world.queue().now());
+        for (TransactionResult executed : results) {
+            if (executed.transaction().equals(pending.get().transaction())) {
+                pending.get().call().answer(response(executed), world.queue().now());
                 pending = Optional.empty();
                 scheduleNext();
                 return;
@@ -138,12 +138,12 @@ final class StoreClient {
         }
     }
 
-    private static Response response(TransactionResult receipt) {
-        if (receipt instanceof TransactionResult.Ok ok) {
+    private static Response response(TransactionResult executed) {
+        if (executed instanceof TransactionResult.Ok ok) {
             Result result = Ledger.result(ok.results().get(0));
             return result instanceof KvResult.Put put && put.created() ? Response.CREATED : Response.DONE;
         }
-        String code = ((TransactionResult.Failed) receipt).code();
+        String code = ((TransactionResult.Failed) executed).code();
         if (code.equals(KvFailures.OTHER_VALUE.code())) {
             return Response.MISMATCH;
         }

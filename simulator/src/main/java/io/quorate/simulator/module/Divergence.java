@@ -20,7 +20,7 @@ public final class Divergence {
     /** The first difference: an entry of a table in key order, else a result, an event, or the work. */
     public static Optional<String> between(Execution one, Execution other, ModuleSchemas schemas) {
         return entry(one, other, schemas)
-                .or(() -> first("the result of transaction", one.receipts(), other.receipts()))
+                .or(() -> first("the result of transaction", one.results(), other.results()))
                 .or(() -> first("event", one.events(), other.events()))
                 .or(() -> one.work() == other.work() && one.stateRoot().equals(other.stateRoot())
                         ? Optional.empty()

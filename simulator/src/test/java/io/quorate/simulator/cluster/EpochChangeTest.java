@@ -65,7 +65,7 @@ class EpochChangeTest {
                     ? new Execution(
                             done.stateRoot(),
                             done.changes(),
-                            done.receipts(),
+                            done.results(),
                             done.events(),
                             set(context.epoch().next()),
                             done.work())

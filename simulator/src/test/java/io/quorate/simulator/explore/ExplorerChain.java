@@ -133,7 +133,7 @@ final class ExplorerChain {
                         0,
                         0,
                         root.header().transactionsRoot(),
-                        root.header().receiptsRoot(),
+                        root.header().resultsRoot(),
                         execution.stateRoot(),
                         set.hash(),
                         execution.next().hash()),

@@ -292,11 +292,11 @@ final class ExplorerReplica implements Network, Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<io.quorate.protocol.port.Application.Event> events,
             Optional<Certificate> certificate) {
         if (honest) {
-            checker.finalized(validator, block, receipts);
+            checker.finalized(validator, block, results);
         }
     }
 }

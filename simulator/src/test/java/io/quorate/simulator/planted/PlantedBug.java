@@ -83,7 +83,7 @@ public enum PlantedBug {
             "a certificate of another epoch counts in this one",
             replace("protocol.consensus.Consensus", "record", "protocol.types.Epoch", "equals", "yes")),
     RESULTS_UNCHECKED(
-            "state root and receipts root of a header are not compared",
+            "state root and results root of a header are not compared",
             advise("protocol.consensus.BlockRules", "mismatch", PlantedAdvice.Nothing.class)),
     VOTES_WITHOUT_EXECUTION(
             "a block is notarized without executing it",

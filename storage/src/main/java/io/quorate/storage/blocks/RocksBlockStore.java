@@ -60,7 +60,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
 
     /** The columns with one entry for each block, by its height. */
     private static final List<Column> BY_HEIGHT =
-            List.of(Column.BLOCKS, Column.RECEIPTS, Column.EVENTS, Column.CERTIFICATES);
+            List.of(Column.BLOCKS, Column.RESULTS, Column.EVENTS, Column.CERTIFICATES);
 
     /** No key of a column whose keys are hashes is greater. */
     private static final byte[] LAST_HASH = lastHash();
@@ -244,8 +244,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     @Override
-    public Optional<List<TransactionResult>> receipts(Height height) {
-        return read(Column.RECEIPTS, Records.key(height), StoredForms::receipts);
+    public Optional<List<TransactionResult>> results(Height height) {
+        return read(Column.RESULTS, Records.key(height), StoredForms::results);
     }
 
     @Override
@@ -317,7 +317,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.BLOCKS, height, StoredForms.encode(block));
             changes.put(Column.IDS, block.id().hash().toBytes(), height);
-            changes.put(Column.RECEIPTS, height, StoredForms.encode(commit.receipts()));
+            changes.put(Column.RESULTS, height, StoredForms.encode(commit.results()));
             if (!commit.events().isEmpty()) {
                 changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
             }
@@ -449,7 +449,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Removes old blocks with their receipts, events, certificates and transaction locations. Keeps genesis and the
+     * Removes old blocks with their results, events, certificates and transaction locations. Keeps genesis and the
      * last block of each epoch. Must not be called concurrently with itself, but may run on another thread than
      * commits.
      *

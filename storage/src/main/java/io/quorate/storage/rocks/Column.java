@@ -14,8 +14,8 @@ public enum Column {
     BLOCKS("blocks"),
     /** Block id 32 to height 8. */
     IDS("ids"),
-    /** Height 8 to the block's receipts. */
-    RECEIPTS("receipts"),
+    /** Height 8 to the block's results. */
+    RESULTS("results"),
     /** Height 8 to the block's events, if it has any: see {@code EventRecords}. */
     EVENTS("events"),
     /** Height 8 to the block's own finalization. */

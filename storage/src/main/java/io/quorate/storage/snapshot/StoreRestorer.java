@@ -149,9 +149,9 @@ public final class StoreRestorer implements StagingStore {
             put(changes, epoch);
             if (origin.isEmpty()) {
                 changes.put(
-                        Column.RECEIPTS,
+                        Column.RESULTS,
                         Records.key(head.height()),
-                        StoredForms.encode(beginning.genesis().receipts()));
+                        StoredForms.encode(beginning.genesis().results()));
             } else {
                 put(changes, head.header(), origin.get(origin.size() - 1).certificate());
                 put(changes, head);

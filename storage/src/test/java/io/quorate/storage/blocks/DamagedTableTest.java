@@ -41,7 +41,7 @@ class DamagedTableTest {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "IDS", "RECEIPTS", "EVENTS", "CERTIFICATES", "TRANSACTIONS", "EPOCHS", "ARCHIVE"})
+    @EnumSource(names = {"BLOCKS", "IDS", "RESULTS", "EVENTS", "CERTIFICATES", "TRANSACTIONS", "EPOCHS", "ARCHIVE"})
     void aStoreWithDamagedHistoryStartsPrunesTakesSnapshotsAndCommits(Column column) throws Exception {
         try (BasePath base = BasePath.open(directory)) {
             Path table = writeHistory(base, column);

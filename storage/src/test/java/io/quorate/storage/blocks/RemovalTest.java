@@ -185,7 +185,7 @@ class RemovalTest {
         Block block = commit.block();
         assertThat(store.block(block.height())).isEmpty();
         assertThat(store.block(block.id())).isEmpty();
-        assertThat(store.receipts(block.height())).isEmpty();
+        assertThat(store.results(block.height())).isEmpty();
         assertThat(store.events(block.height())).isEmpty();
         assertThat(store.finalization(block.height())).isEmpty();
         block.transactions().forEach(each -> assertThat(store.locate(each.id())).isEmpty());
@@ -195,7 +195,7 @@ class RemovalTest {
         Block block = commit.block();
         assertThat(store.block(block.height())).contains(block);
         assertThat(store.block(block.id())).contains(block);
-        assertThat(store.receipts(block.height())).contains(commit.receipts());
+        assertThat(store.results(block.height())).contains(commit.results());
         assertThat(store.events(block.height())).isEqualTo(commit.events());
         assertThat(store.finalization(block.height())).isEqualTo(commit.finalization());
         block.transactions().forEach(each -> assertThat(store.locate(each.id())).isPresent());

@@ -201,7 +201,7 @@ public class RocksBlockStoreTest {
     private static Commit holding(Commit commit, List<Certificate> held, Optional<EpochStart> next) {
         return new Commit(
                 commit.block(),
-                commit.receipts(),
+                commit.results(),
                 commit.changes(),
                 commit.events(),
                 commit.finalization(),
@@ -294,7 +294,7 @@ public class RocksBlockStoreTest {
     private static void checkOneWholeBlock(RocksBlockStore store) {
         Height height = store.head().orElseThrow().block().height();
         var block = store.block(height).orElseThrow();
-        assertThat(store.receipts(height).orElseThrow()).hasSameSizeAs(block.transactions());
+        assertThat(store.results(height).orElseThrow()).hasSameSizeAs(block.transactions());
         assertThat(store.block(block.id())).contains(block);
     }
 
@@ -442,10 +442,10 @@ public class RocksBlockStoreTest {
             assertThat(store.finalizationFrom(height))
                     .as(why)
                     .isEqualTo(commit.finalization().or(() -> store.finalizationFrom(height.next())));
-            assertThat(store.receipts(height).orElseThrow())
+            assertThat(store.results(height).orElseThrow())
                     .as(why)
                     .usingRecursiveComparison()
-                    .isEqualTo(commit.receipts());
+                    .isEqualTo(commit.results());
             assertThat(store.events(height)).isEqualTo(commit.events());
             for (int i = 0; i < commit.block().transactions().size(); i++) {
                 TransactionId transaction = commit.block().transactions().get(i).id();

@@ -168,7 +168,7 @@ class SnapshotsTest {
     private static Commit with(Commit commit, Optional<Certificate> finalization) {
         return new Commit(
                 commit.block(),
-                commit.receipts(),
+                commit.results(),
                 commit.changes(),
                 commit.events(),
                 finalization,

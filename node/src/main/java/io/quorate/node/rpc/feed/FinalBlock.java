@@ -15,13 +15,13 @@ import java.util.Optional;
  * certificate.
  */
 record FinalBlock(
-        Block block, List<TransactionResult> receipts, List<Event> events, Optional<Certificate> finalization) {
+        Block block, List<TransactionResult> results, List<Event> events, Optional<Certificate> finalization) {
     /** Reads a block; empty if the store does not have it, for example because it was pruned. */
     static Optional<FinalBlock> read(BlockStore blocks, Height height) {
         return blocks.block(height)
                 .map(block -> new FinalBlock(
                         block,
-                        blocks.receipts(height).orElse(List.of()),
+                        blocks.results(height).orElse(List.of()),
                         blocks.events(height),
                         blocks.finalization(height)));
     }
@@ -29,7 +29,7 @@ record FinalBlock(
     /** Estimated memory use, in bytes. */
     long footprint() {
         return block.transactions().stream().mapToLong(Transaction::footprint).sum()
-                + receipts.stream().mapToLong(TransactionResult::footprint).sum()
+                + results.stream().mapToLong(TransactionResult::footprint).sum()
                 + events.stream().mapToLong(Event::footprint).sum();
     }
 }

@@ -137,8 +137,8 @@ sealed interface Topic {
         @Override
         public List<ObjectNode> of(FinalBlock block) {
             List<ObjectNode> selected = new ArrayList<>();
-            for (int i = 0; i < block.receipts().size(); i++) {
-                if (block.receipts().get(i) instanceof TransactionResult.Ok ok) {
+            for (int i = 0; i < block.results().size(); i++) {
+                if (block.results().get(i) instanceof TransactionResult.Ok ok) {
                     add(block.block().transactions().get(i), ok, selected);
                 }
             }
@@ -198,8 +198,8 @@ sealed interface Topic {
                     ObjectNode one = Json.object()
                             .put("txId", transaction.id().toString())
                             .put("place", i);
-                    if (i < block.receipts().size()) {
-                        receipt(block.receipts().get(i), one);
+                    if (i < block.results().size()) {
+                        result(block.results().get(i), one);
                     }
                     json.add(one);
                 }
@@ -207,9 +207,9 @@ sealed interface Topic {
             return json;
         }
 
-        private void receipt(TransactionResult receipt, ObjectNode json) {
-            json.put("ok", receipt instanceof TransactionResult.Ok);
-            if (receipt instanceof TransactionResult.Failed failed) {
+        private void result(TransactionResult result, ObjectNode json) {
+            json.put("ok", result instanceof TransactionResult.Ok);
+            if (result instanceof TransactionResult.Failed failed) {
                 json.put("operation", failed.operation())
                         .put("module", failed.module())
                         .put("code", failed.code())

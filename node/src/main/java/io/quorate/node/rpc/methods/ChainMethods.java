@@ -59,8 +59,7 @@ final class ChainMethods {
             return new BlockPage(Header.of(orNotFound(height.get(), node.blocks()::header)), List.of());
         }
         Block block = requested(height, id);
-        List<TransactionResult> receipts =
-                node.blocks().receipts(block.height()).orElse(List.of());
+        List<TransactionResult> results = node.blocks().results(block.height()).orElse(List.of());
         List<TransactionLine> listed = new ArrayList<>();
         int end = (int) Math.min(block.transactions().size(), (long) offset + limit);
         for (int i = offset; i < end; i++) {
@@ -69,8 +68,8 @@ final class ChainMethods {
                     transaction.id(),
                     transaction.sender(),
                     transaction.size(),
-                    i < receipts.size()
-                            ? Optional.of(receipts.get(i) instanceof TransactionResult.Ok)
+                    i < results.size()
+                            ? Optional.of(results.get(i) instanceof TransactionResult.Ok)
                             : Optional.empty()));
         }
         return new BlockPage(Header.of(block.header()), listed);

@@ -198,14 +198,14 @@ public final class SignedCalls {
             return new Failed(TransactionMethods.overloaded());
         }
         Height height = done.transaction().height();
-        if (done.transaction().receipt() instanceof TransactionResult.Failed failed) {
+        if (done.transaction().result() instanceof TransactionResult.Failed failed) {
             return new Failed(RpcError.of(
                             ErrorCode.TRANSACTION_FAILED, node.chain().schemas().message(failed))
                     .with("code", failed.code())
                     .with("txId", id.toString())
                     .with("height", height.number()));
         }
-        TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().receipt();
+        TransactionResult.Ok ok = (TransactionResult.Ok) done.transaction().result();
         return new Executed(Bytes.of(ok.results().get(0)), height, id);
     }
 

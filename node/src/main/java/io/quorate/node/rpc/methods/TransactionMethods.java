@@ -208,7 +208,7 @@ final class TransactionMethods {
                 Optional.of(found.height()),
                 Optional.of(found.block().id()),
                 Optional.of(found.index()),
-                Optional.of(ReceiptView.of(found.receipt(), node.chain().schemas())),
+                Optional.of(ReceiptView.of(found.result(), node.chain().schemas())),
                 Optional.empty(),
                 Optional.empty());
     }

@@ -78,7 +78,7 @@ final class TransactionSubmitter {
 
     /** The outcome of a wait. */
     sealed interface Completion {
-        /** The transaction is final; its receipt says whether it succeeded. */
+        /** The transaction is final; its result says whether it succeeded. */
         record Final(FinalTransaction transaction) implements Completion {}
         /** The mempool refused the transaction. */
         record Refused(Refusal refusal) implements Completion {}
@@ -203,14 +203,14 @@ final class TransactionSubmitter {
             return answer;
         }
         return answer.thenCompose(outcome -> outcome instanceof Completion.Final done
-                        && done.transaction().receipt().footprint() > SMALL_RESULT_BYTES
+                        && done.transaction().result().footprint() > SMALL_RESULT_BYTES
                 ? findThrottled(from, id)
                 : CompletableFuture.completedFuture(outcome));
     }
 
     /**
      * Ends a wait on a worker, at the client's cost. The transaction is read again there, so that a delayed call holds no
-     * receipt.
+     * result.
      */
     private CompletableFuture<Completion> findThrottled(Origin from, TransactionId id) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();

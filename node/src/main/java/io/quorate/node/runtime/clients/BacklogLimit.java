@@ -60,7 +60,7 @@ public final class BacklogLimit implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Event> events,
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
@@ -71,7 +71,7 @@ public final class BacklogLimit implements Observer {
         } else if (took > MAX_GAP.toNanos()) {
             measureFrom(now);
         } else {
-            finalizedTransactions += receipts.size();
+            finalizedTransactions += results.size();
             if (took >= MEASUREMENT.toNanos()) {
                 limit = (int)
                         Math.max(MIN_LIMIT, Math.min(capacity, finalizedTransactions * TARGET_WAIT.toNanos() / took));

@@ -5,4 +5,4 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionResult;
 
 /** A transaction that is final. */
-public record FinalTransaction(Height height, int index, Block block, TransactionResult receipt) {}
+public record FinalTransaction(Height height, int index, Block block, TransactionResult result) {}

@@ -92,9 +92,9 @@ public final class FinalityWaiters implements Observer {
         return store.locate(id)
                 .filter(location -> !location.height().isAfter(durable))
                 .flatMap(location -> store.block(location.height())
-                        .flatMap(block -> store.receipts(location.height())
-                                .map(receipts -> new FinalTransaction(
-                                        location.height(), location.index(), block, receipts.get(location.index())))));
+                        .flatMap(block -> store.results(location.height())
+                                .map(results -> new FinalTransaction(
+                                        location.height(), location.index(), block, results.get(location.index())))));
     }
 
     /** The height up to which blocks are durable. */
@@ -114,14 +114,14 @@ public final class FinalityWaiters implements Observer {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Event> events,
             Optional<Certificate> certificate) {
-        onFinal(block, receipts);
+        onFinal(block, results);
     }
 
     /** Reports a final and durable block. */
-    void onFinal(Block block, List<TransactionResult> receipts) {
+    void onFinal(Block block, List<TransactionResult> results) {
         durable = block.height(); // set before reading the entries, so that later callers find the block
         // Wake no thread if no listener wants a run. A listener that wants one from now on sees the new height.
         if (listeners.stream().anyMatch(each -> each.wanted().getAsBoolean()) && notifying.compareAndSet(false, true)) {
@@ -134,11 +134,11 @@ public final class FinalityWaiters implements Observer {
             return;
         }
         Map<CompletableFuture<FinalTransaction>, FinalTransaction> completed = new LinkedHashMap<>();
-        for (int i = 0; i < receipts.size(); i++) {
+        for (int i = 0; i < results.size(); i++) {
             Map<Long, CompletableFuture<FinalTransaction>> futures =
                     waiting.get(block.transactions().get(i).id());
             if (futures != null) {
-                FinalTransaction done = new FinalTransaction(block.height(), i, block, receipts.get(i));
+                FinalTransaction done = new FinalTransaction(block.height(), i, block, results.get(i));
                 futures.values().forEach(future -> completed.put(future, done));
             }
         }

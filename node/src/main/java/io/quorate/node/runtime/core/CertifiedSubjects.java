@@ -75,7 +75,7 @@ public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     public void finalized(
             Round round,
             Block block,
-            List<TransactionResult> receipts,
+            List<TransactionResult> results,
             List<Event> events,
             Optional<Certificate> certificate) {
         finalized = round;

@@ -26,12 +26,12 @@ class BacklogTest {
     /** Finalizes blocks of this many transactions, ten a second, while {@code waiting} transactions are pending. */
     private void blocks(int count, int transactions, int waiting) {
         pending.set(waiting);
-        TransactionResult receipt = new TransactionResult.Ok(new TransactionId(Sha256.hash(new byte[0])), List.of());
-        List<TransactionResult> receipts = Collections.nCopies(transactions, receipt);
+        TransactionResult result = new TransactionResult.Ok(new TransactionId(Sha256.hash(new byte[0])), List.of());
+        List<TransactionResult> results = Collections.nCopies(transactions, result);
         for (int i = 0; i < count; i++) {
             nanos.addAndGet(Duration.ofMillis(100).toNanos());
             height++;
-            backlog.finalized(Round.of(1, height), EmptyBlocks.at(height), receipts, List.of(), Optional.empty());
+            backlog.finalized(Round.of(1, height), EmptyBlocks.at(height), results, List.of(), Optional.empty());
         }
     }
 

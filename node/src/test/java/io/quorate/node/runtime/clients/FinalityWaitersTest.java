@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class FinalityWaitersTest {
     private static final Transaction TRANSACTION = transaction();
     private static final Block BLOCK = block();
-    private static final List<TransactionResult> RECEIPTS =
+    private static final List<TransactionResult> RESULTS =
             List.of(new TransactionResult.Ok(TRANSACTION.id(), List.of()));
 
     private static Transaction transaction() {
@@ -75,7 +75,7 @@ class FinalityWaitersTest {
                     case "head" -> Optional.empty();
                     case "locate" -> Optional.of(new Location(new Height(1), 0));
                     case "block" -> Optional.of(BLOCK);
-                    case "receipts" -> Optional.of(RECEIPTS);
+                    case "results" -> Optional.of(RESULTS);
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
     }
@@ -93,7 +93,7 @@ class FinalityWaitersTest {
     void aWaitingCallerIsNotifiedOnceTheBlockIsDurable() {
         CompletableFuture<FinalTransaction> waiting = finalityWaiters.when(id);
 
-        finalityWaiters.onFinal(BLOCK, RECEIPTS);
+        finalityWaiters.onFinal(BLOCK, RESULTS);
 
         assertThat(waiting).isCompletedWithValueMatching(found -> found.height().equals(new Height(1)));
     }
@@ -110,7 +110,7 @@ class FinalityWaitersTest {
         FinalityWaiters waiters = new FinalityWaiters(damaged, Runnable::run);
         CompletableFuture<FinalTransaction> waiting = waiters.when(id);
 
-        waiters.onFinal(BLOCK, RECEIPTS);
+        waiters.onFinal(BLOCK, RESULTS);
 
         assertThat(waiting).isCompleted();
     }
@@ -126,10 +126,10 @@ class FinalityWaitersTest {
         });
         counted.listen(wanted::get, notified::incrementAndGet);
 
-        counted.onFinal(BLOCK, RECEIPTS);
+        counted.onFinal(BLOCK, RESULTS);
         assertThat(tasks).hasValue(0);
         wanted.set(true);
-        counted.onFinal(BLOCK, RECEIPTS);
+        counted.onFinal(BLOCK, RESULTS);
 
         assertThat(tasks).hasValue(1);
         assertThat(notified).hasValue(1);
@@ -137,7 +137,7 @@ class FinalityWaitersTest {
 
     @Test
     void aLaterCallerGetsTheResultAtOnce() {
-        finalityWaiters.onFinal(BLOCK, RECEIPTS);
+        finalityWaiters.onFinal(BLOCK, RESULTS);
 
         assertThat(finalityWaiters.when(id)).isDone();
         assertThat(finalityWaiters.find(id)).isPresent();

@@ -172,17 +172,17 @@ public final class ByzantineNode implements Network {
         this.set = genesis.validators();
         this.network = network;
         int self = set.indexOf(signer.publicKey()).orElseThrow().number();
-        AdversaryContext liar = new AdversaryContext(
+        AdversaryContext byzantine = new AdversaryContext(
                 self,
                 genesis.chain(),
                 set,
                 epoch -> published.sets().get(epoch),
                 signer,
                 account,
-                SeededRandom.of(1, "liar"),
+                SeededRandom.of(1, "byzantine"),
                 this::sendLater);
         this.byzantineBehavior = new ByzantineBehavior(
-                liar,
+                byzantine,
                 Stream.of(characters.split("\\+", -1))
                         .map(label -> character(label, genesis.chain(), signer))
                         .toList());

@@ -50,7 +50,7 @@ class ByzantineValidatorTest {
         for (Member member : honest) {
             testNetwork.awaitAnswer(member);
         }
-        testNetwork.startLying(testNetwork.member(DAVE), character);
+        testNetwork.startByzantine(testNetwork.member(DAVE), character);
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class DashboardBrowserTest {
             for (Member member : List.of(alice, bob, charlie)) {
                 testNetwork.awaitAnswer(member);
             }
-            testNetwork.startLying(dave, "equivocate");
+            testNetwork.startByzantine(dave, "equivocate");
             try (BrowserScript script = BrowserScript.start(installed, "network.js", alice)) {
                 script.awaitRequest("vote");
                 Rpc client = testNetwork.client(bob);

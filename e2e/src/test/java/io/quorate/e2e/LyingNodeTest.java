@@ -74,10 +74,10 @@ class LyingNodeTest {
 
     @AfterEach
     void stopLying() {
-        liar().stopLying();
+        byzantine().stopLying();
     }
 
-    private LyingNode liar() {
+    private LyingNode byzantine() {
         return Optional.ofNullable(lyingNode).orElseThrow();
     }
 
@@ -92,7 +92,11 @@ class LyingNodeTest {
 
     private CommandResult runSigned(String chain, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
-        all.addAll(List.of("--key", directory.resolve("keystore/me.json").toString(), "--rpc", liar().url()));
+        all.addAll(List.of(
+                "--key",
+                directory.resolve("keystore/me.json").toString(),
+                "--rpc",
+                byzantine().url()));
         if (!chain.isEmpty()) {
             all.addAll(List.of("--chain", chain));
         }
@@ -122,7 +126,7 @@ class LyingNodeTest {
 
     @Test
     void theHeightAndResultComeFromTheReceipt() throws Exception {
-        liar().change("tx.submit", result -> {
+        byzantine().change("tx.submit", result -> {
             result.put("height", 999_999);
             in(result, "/receipt").putArray("results").add("00");
             return result;
@@ -131,7 +135,7 @@ class LyingNodeTest {
 
         String out = succeeds("kv", "put", key, "v");
 
-        long height = liar().honestAnswer("tx.submit").at("/result/height").asLong();
+        long height = byzantine().honestAnswer("tx.submit").at("/result/height").asLong();
         assertThat(out).isEqualTo("created \"" + key + "\" in block " + height + System.lineSeparator());
     }
 
@@ -141,7 +145,7 @@ class LyingNodeTest {
         succeeds("register", instance);
         String[] vote = {"vote", "--instance", instance, "--decision", name("topic"), "--value", "yes"};
         succeeds(vote);
-        liar().change("tx.submit", result -> {
+        byzantine().change("tx.submit", result -> {
             result.putObject("receipt").put("ok", true).putArray("results").add("00");
             return result;
         });
@@ -151,7 +155,7 @@ class LyingNodeTest {
 
     @Test
     void aSuccessReportedAsFailureIsDetected() {
-        liar().change("tx.submit", result -> {
+        byzantine().change("tx.submit", result -> {
             result.putObject("receipt")
                     .put("ok", false)
                     .put("operation", 0)
@@ -171,10 +175,20 @@ class LyingNodeTest {
         String topic = name("topic");
         succeeds("register", instance);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
-        liar().answer("system.get_state", "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"result\":\"yes\"}}}");
+        byzantine()
+                .answer("system.get_state", "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"result\":\"yes\"}}}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
-                    "gate", each, "--expect", "yes", "--timeout", "0s", "--chain", "dev", "--rpc", liar().url());
+                    "gate",
+                    each,
+                    "--expect",
+                    "yes",
+                    "--timeout",
+                    "0s",
+                    "--chain",
+                    "dev",
+                    "--rpc",
+                    byzantine().url());
 
             assertThat(gate.status()).as(gate.toString()).isEqualTo(3);
             assertThat(gate.out()).startsWith("TIMED OUT: ").doesNotContain("yes");
@@ -184,7 +198,7 @@ class LyingNodeTest {
 
     @Test
     void anAnswerWithoutAReceiptMeansNotFinal() {
-        liar().change("tx.submit", result -> result.retain("id").put("status", "PENDING"));
+        byzantine().change("tx.submit", result -> result.retain("id").put("status", "PENDING"));
 
         assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("PENDING", "quorate tx ");
     }
@@ -192,17 +206,17 @@ class LyingNodeTest {
     @Test
     void theAnswerOrReceiptOfAnotherTransactionIsRefused() {
         succeeds("kv", "put", name("key"), "other");
-        JsonNode other = liar().honestAnswer("tx.submit").path("result");
-        JsonNode otherReceipt = liar().honestAnswer("chain.receipt").path("result");
-        liar().change("tx.submit", result -> other);
+        JsonNode other = byzantine().honestAnswer("tx.submit").path("result");
+        JsonNode otherReceipt = byzantine().honestAnswer("chain.receipt").path("result");
+        byzantine().change("tx.submit", result -> other);
         assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("a different transaction");
 
-        liar().stopLying();
-        liar().change("chain.receipt", result -> otherReceipt);
+        byzantine().stopLying();
+        byzantine().change("chain.receipt", result -> otherReceipt);
         assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("does not match the request");
 
         // The same receipt, with the id of the requested transaction.
-        liar().change("chain.receipt", result -> {
+        byzantine().change("chain.receipt", result -> {
             String asked = in(result, "/claim").path("id").asText();
             ObjectNode forged = otherReceipt.deepCopy();
             in(forged, "/claim").put("id", asked);
@@ -252,7 +266,7 @@ class LyingNodeTest {
         });
         forgeries.put("the seal", result -> result.put("seal", "44".repeat(32)));
         forgeries.forEach((what, forgery) -> {
-            liar().change("chain.receipt", forgery);
+            byzantine().change("chain.receipt", forgery);
             assertThat(refused(runVerified("kv", "put", name("key"), "v")))
                     .as(what)
                     .contains("the node's receipt for transaction ")
@@ -269,31 +283,33 @@ class LyingNodeTest {
     @Test
     void aReceiptOfAnotherChainIsRefused() {
         // The transaction is signed for the given chain, whatever chain the node reports.
-        liar().change("system.get_state", result -> {
+        byzantine().change("system.get_state", result -> {
             in(result, "/summary").put("chainId", "55".repeat(32));
             return result;
         });
         String key = name("key");
         assertThat(succeeds("kv", "put", key, "v")).startsWith("created \"" + key);
-        liar().stopLying();
+        byzantine().stopLying();
 
         assertThat(refused(runSigned("local", "kv", "put", name("key"), "v"))).contains("WRONG_CHAIN");
         // The node claims that the transaction is final, with a receipt from its own chain.
-        JsonNode receipt = liar().honestAnswer("chain.receipt").path("result");
-        liar().lie(
+        JsonNode receipt = byzantine().honestAnswer("chain.receipt").path("result");
+        byzantine()
+                .lie(
                         "tx.submit",
                         (exchange, truth) -> LyingNode.body(
                                 exchange,
                                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"id\":\""
                                         + truth.at("/error/data/txId").asText()
                                         + "\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"00\"]}}}"));
-        liar().lie("chain.receipt", (exchange, truth) -> {
+        byzantine().lie("chain.receipt", (exchange, truth) -> {
             ObjectNode answer = Rpc.JSON.createObjectNode();
             ObjectNode forged = receipt.deepCopy();
             in(forged, "/claim")
                     .put(
                             "id",
-                            liar().honestAnswer("tx.submit")
+                            byzantine()
+                                    .honestAnswer("tx.submit")
                                     .at("/error/data/txId")
                                     .asText());
             answer.set("result", forged);
@@ -307,7 +323,7 @@ class LyingNodeTest {
     void aForgedOrOutdatedDecisionIsNotShown() throws Exception {
         String instance = name("instance");
         succeeds("register", instance);
-        liar().change("system.get_state", result -> {
+        byzantine().change("system.get_state", result -> {
             in(result, "/decision")
                     .put("result", "forged")
                     .put("status", "DECIDED")
@@ -318,7 +334,7 @@ class LyingNodeTest {
         String opened = succeeds(
                 "open", topic, "--secret", "--total-instances", "1", "--commits-until", "30m", "--reveals-until", "1h");
         assertThat(opened).contains("COMMITTING").doesNotContain("forged");
-        JsonNode old = liar().honestAnswer("chain.receipt").path("result");
+        JsonNode old = byzantine().honestAnswer("chain.receipt").path("result");
         assertThat(old.at("/claim/kind").asText()).isEqualTo("decision");
 
         String[] commit = {
@@ -332,14 +348,14 @@ class LyingNodeTest {
             "--ballots",
             directory.resolve("ballots").toString()
         };
-        liar().lie("chain.receipt", (exchange, truth) -> {
+        byzantine().lie("chain.receipt", (exchange, truth) -> {
             boolean decision = truth.at("/result/claim/kind").asText().equals("decision");
             ObjectNode answer = truth.deepCopy();
             LyingNode.body(exchange, (decision ? answer.set("result", old) : answer).toString());
         });
         assertThat(refused(runVerified(commit))).contains("only as of block ");
 
-        liar().change("chain.receipt", result -> {
+        byzantine().change("chain.receipt", result -> {
             if (result.at("/claim/kind").asText().equals("decision")) {
                 ObjectNode claim = in(result, "/claim");
                 claim.put("value", claim.path("value").asText().replaceFirst("^..", "03"));
@@ -354,7 +370,7 @@ class LyingNodeTest {
     @Test
     void aForgedChainTimeIsRefused() {
         for (String time : List.of("4000000000000", "9223372036854775807", "-1", "\"noon\"", "1e300")) {
-            liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":" + time + "}}");
+            byzantine().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":" + time + "}}");
             for (String[] words : List.of(
                     new String[] {"kv", "put", name("key"), "v"},
                     new String[] {"open", name("topic"), "--until", "1h"})) {
@@ -384,16 +400,16 @@ class LyingNodeTest {
                 "\u0000\u0001\u0002\u00ff");
         for (String method : List.of("chain.head", "tx.submit", "chain.receipt")) {
             for (String text : garbage) {
-                liar().answer(method, text);
+                byzantine().answer(method, text);
                 refused(runVerified("kv", "put", name("key"), "v"));
             }
-            liar().stopLying();
+            byzantine().stopLying();
         }
     }
 
     @Test
     void truncatedAndEndlessAnswersAreRefused() {
-        liar().lie("chain.receipt", (exchange, truth) -> {
+        byzantine().lie("chain.receipt", (exchange, truth) -> {
             byte[] whole = truth.toString().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, whole.length);
             exchange.getResponseBody().write(whole, 0, whole.length / 2);
@@ -402,7 +418,7 @@ class LyingNodeTest {
         });
         refused(runVerified("kv", "put", name("key"), "v"));
 
-        liar().lie("chain.receipt", (exchange, truth) -> {
+        byzantine().lie("chain.receipt", (exchange, truth) -> {
             exchange.sendResponseHeaders(200, 0);
             byte[] spaces = " ".repeat(1 << 16).getBytes(StandardCharsets.UTF_8);
             while (true) {
@@ -416,7 +432,7 @@ class LyingNodeTest {
     @Test
     void malformedResultsAreRefusedWithoutGenesisToo() {
         for (String results : List.of("[]", "[\"\"]", "[\"ff\"]", "[\"xyz\"]", "[7]", "7", "[\"0100\",\"0100\"]")) {
-            liar().change("tx.submit", result -> {
+            byzantine().change("tx.submit", result -> {
                 try {
                     in(result, "/receipt").set("results", Rpc.JSON.readTree(results));
                 } catch (IOException e) {
@@ -431,7 +447,7 @@ class LyingNodeTest {
     /** The same checks through the client library. */
     @Test
     void theClientLibraryDetectsForgeriesToo() throws Exception {
-        QuorateClient client = QuorateClient.at(liar().url());
+        QuorateClient client = QuorateClient.at(byzantine().url());
         OfflineVerifier verifier = new OfflineVerifier(GENESIS);
         String instance = name("program");
         String topic = name("topic");
@@ -447,7 +463,7 @@ class LyingNodeTest {
         // The decision's record contains the text "yes".
         String yes = Bytes.ofText("yes").toString();
         String nay = Bytes.ofText("nay").toString();
-        liar().change("chain.receipt", result -> {
+        byzantine().change("chain.receipt", result -> {
             ObjectNode claim = in(result, "/claim");
             assertThat(claim.path("value").asText()).contains(yes);
             claim.put("value", claim.path("value").asText().replace(yes, nay));
@@ -456,13 +472,13 @@ class LyingNodeTest {
         assertThat(verifier.verify(client.receipt(about, Optional.empty()), Optional.empty()))
                 .isInstanceOf(Outcome.Refused.class);
 
-        liar().change("tx.wait", result -> result.put("id", "66".repeat(32)));
+        byzantine().change("tx.wait", result -> result.put("id", "66".repeat(32)));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("a different transaction");
-        liar().change("tx.wait", result -> result.put("height", -1));
+        byzantine().change("tx.wait", result -> result.put("height", -1));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO)).isInstanceOf(IOException.class);
-        liar().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
+        byzantine().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
         assertThatThrownBy(() -> client.expiry(Duration.ofMinutes(2)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("ahead of the local clock");

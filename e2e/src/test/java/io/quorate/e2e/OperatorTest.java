@@ -46,9 +46,11 @@ class OperatorTest {
             assertThat(byCurl.at("/error/code").intValue()).isEqualTo(-32007);
 
             Shell other = Shell.in(elsewhere);
-            Programs.Ran stranger = other.run(register);
-            assertThat(stranger.status()).isEqualTo(1);
-            assertThat(stranger.err()).contains("rpc-token", "--rpc-token-file").containsOnlyOnce("system.register");
+            Programs.Ran withoutToken = other.run(register);
+            assertThat(withoutToken.status()).isEqualTo(1);
+            assertThat(withoutToken.err())
+                    .contains("rpc-token", "--rpc-token-file")
+                    .containsOnlyOnce("system.register");
             Programs.Ran withToken = other.run("quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
                     + machine.resolve("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();

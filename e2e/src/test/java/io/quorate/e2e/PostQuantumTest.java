@@ -37,7 +37,7 @@ class PostQuantumTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ed25519+ml-dsa-65", "ml-dsa-65", "falcon-1024", "ed25519+falcon-1024"})
-    void aLiarIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
+    void aByzantineValidatorIsJailedAndADecisionProvenOffline(String scheme) throws Exception {
         Path genesis = directory.resolve("genesis.json");
         run("genesis", "new", "--development", "4", "--scheme", scheme, "--out", genesis.toString());
         try (TestNetwork network = new TestNetwork(directory, genesis.toString(), ALICE, BOB, CHARLIE, DAVE)) {
@@ -48,7 +48,7 @@ class PostQuantumTest {
             for (Member member : honest) {
                 network.awaitAnswer(member);
             }
-            network.startLying(network.member(DAVE), "equivocate");
+            network.startByzantine(network.member(DAVE), "equivocate");
             Rpc alice = network.client(network.member(ALICE));
             for (Member member : honest) {
                 Await.until(

@@ -79,7 +79,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Starts a Byzantine validator with the member's keys, which behaves like a character of the simulator. */
-    void startLying(Member member, String character) throws IOException {
+    void startByzantine(Member member, String character) throws IOException {
         running.put(
                 member,
                 NodeProcess.start(

@@ -37,7 +37,7 @@ class VerifierAttackTest {
             for (Member member : honest) {
                 network.start(member);
             }
-            network.startLying(network.member(DevelopmentKeys.DAVE), "occupy-verifiers");
+            network.startByzantine(network.member(DevelopmentKeys.DAVE), "occupy-verifiers");
             for (Member member : honest) {
                 network.awaitAnswer(member);
                 network.awaitHeight(member, 2);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SplitTest {
     private static final int RUNS = 40;
-    private static final int LIAR = 1;
+    private static final int BYZANTINE = 1;
 
     /** Ends a run once an honest node has evidence. */
     private static final class Found implements RunObserver {
@@ -64,7 +64,7 @@ class SplitTest {
                     new Scenario(
                             seed,
                             Collections.nCopies(nodes, 1L),
-                            List.of(new ByzantineValidator(LIAR, List.of(kind))),
+                            List.of(new ByzantineValidator(BYZANTINE, List.of(kind))),
                             Conditions.healthy(Delays.parse("1..40ms")),
                             List.of(),
                             new ChainSettings(250, 250, 3_600_000),
@@ -72,7 +72,7 @@ class SplitTest {
                             60),
                     found);
             assertThat(runResult.violation()).as("seed %s", seed).isEmpty();
-            assertThat(runResult.accused()).as("seed %s", seed).containsExactly(LIAR);
+            assertThat(runResult.accused()).as("seed %s", seed).containsExactly(BYZANTINE);
             assertThat(found.views.orElseThrow()).as("seed %s", seed).isLessThanOrEqualTo(views);
         });
     }

@@ -436,9 +436,9 @@ class ForensicsCommandTest {
      */
     @Test
     void anInventedValidatorSetNamesNobody() throws Exception {
-        Signer stranger = SignatureSchemes.ed25519().signer(new byte[32]);
+        Signer outsider = SignatureSchemes.ed25519().signer(new byte[32]);
         ValidatorSet invented =
-                ValidatorSet.of(List.of(new Validator(stranger.publicKey(), new VotingPower(100), 100)));
+                ValidatorSet.of(List.of(new Validator(outsider.publicKey(), new VotingPower(100), 100)));
         Round round = Round.of(2, 1);
         BitSet bits = new BitSet();
         bits.set(0);
@@ -448,7 +448,7 @@ class ForensicsCommandTest {
                 .map(subject -> new Certificate(
                         subject,
                         Signers.of(1, bits),
-                        List.of(stranger.sign(SigningBytes.of(GENESIS.chain(), subject)))))
+                        List.of(outsider.sign(SigningBytes.of(GENESIS.chain(), subject)))))
                 .toList();
         String epoch =
                 "{\"height\":1,\"validators\":\"" + HexFormat.of().formatHex(StoredForms.encode(invented)) + "\"}";

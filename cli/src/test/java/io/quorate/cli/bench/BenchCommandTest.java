@@ -156,8 +156,8 @@ class BenchCommandTest {
     @Test
     void nodesOfDifferentChainsAreRefused() throws IOException, InterruptedException {
         try (FakeRpcServer node = new FakeRpcServer();
-                FakeRpcServer stranger = new FakeRpcServer("11".repeat(32))) {
-            assertFails(1, "--rpc", node.url(), "--rpc", stranger.url()).contains("different chains");
+                FakeRpcServer otherChain = new FakeRpcServer("11".repeat(32))) {
+            assertFails(1, "--rpc", node.url(), "--rpc", otherChain.url()).contains("different chains");
         }
     }
 

@@ -47,7 +47,7 @@ public final class CatchUp {
     /** Number of ticks without progress after which another peer is asked. */
     private static final int TIMEOUT_TICKS = 4;
 
-    /** Number of ticks after which a stranger gives way to a validator, however well it serves. */
+    /** Number of ticks after which an untrusted peer gives way to a validator, however well it serves. */
     private static final int UNTRUSTED_TURN_TICKS = 4 * TIMEOUT_TICKS;
 
     /** The minimum download rate: a request's timeout grows by one tick per this many blocks or body bytes received. */
@@ -205,7 +205,7 @@ public final class CatchUp {
         }
     }
 
-    /** A stranger could meet every deadline and still serve blocks more slowly than the chain grows. */
+    /** An untrusted peer could meet every deadline and still serve blocks more slowly than the chain grows. */
     private boolean isTurnOver(PeerId peer, Height head, ValidatorSet set) {
         return turnTicks >= UNTRUSTED_TURN_TICKS
                 && peers.validator(peer, set).isEmpty()

@@ -185,7 +185,7 @@ public final class Fetcher {
         if (later < 0 || validators.isEmpty() || untrusted.isEmpty()) {
             return roundRobin(validators.isEmpty() ? untrusted : validators, attempts.count);
         }
-        // Validators come first, and then get every second attempt. Strangers could use up all attempts.
+        // Validators come first, and then get every second attempt. Untrusted peers could use up all attempts.
         return roundRobin(later % 2 == 0 ? untrusted : validators, later / 2);
     }
 

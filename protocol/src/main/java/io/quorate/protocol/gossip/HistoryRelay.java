@@ -26,7 +26,7 @@ import java.util.TreeSet;
  */
 public final class HistoryRelay {
     /**
-     * Maximum number of peers to which responses are sent back. It is more than a node has slots for strangers, which
+     * Maximum number of peers to which responses are sent back. It is more than a node has slots for untrusted peers, which
      * could otherwise deliver each request first and withhold the responses.
      */
     private static final int MAX_ROUTES = 128;

@@ -24,7 +24,10 @@ public final class RequestServer {
     /** Cost of evidence that repeats what is known, and of a vote sent against a status. */
     private static final int DUPLICATE_COST_BYTES = 32 * 1024;
 
-    /** The minimum that a stranger pays for stored blocks. The replica's thread may wait for several reads of the disk. */
+    /**
+     * The minimum that an untrusted peer pays for stored blocks. The replica's thread may wait for several reads of the
+     * disk.
+     */
     private static final int STORED_COST_BYTES = 64 * 1024;
 
     /** The fixed costs include the signatures of a message up to this length. */

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  * is added to the peer's debt, and each tick pays some of it off. Requests of a peer with too much debt are dropped;
  * the peer will ask again.
  *
- * <p>Peer ids cost nothing. So a stranger has a debt of its own only once it has stayed for {@link #PROBATION_TICKS};
- * until then it shares one with all new peers. A stranger that leaves is forgotten. A validator's debt survives a
+ * <p>Peer ids cost nothing. So an untrusted peer has a debt of its own only once it has stayed for {@link #PROBATION_TICKS};
+ * until then it shares one with all new peers. An untrusted peer that leaves is forgotten. A validator's debt survives a
  * disconnect. Not thread-safe.
  */
 public final class ServingQuota {
@@ -61,7 +61,7 @@ public final class ServingQuota {
         return validator || own.ticks >= PROBATION_TICKS ? own : newPeers;
     }
 
-    /** Called each tick; pays off debts, and forgets the strangers that are not {@code connected}. */
+    /** Called each tick; pays off debts, and forgets the untrusted peers that are not {@code connected}. */
     public void refill(Predicate<PeerId> connected) {
         validators.values().forEach(account -> account.debt -= PEER_QUOTA_BYTES);
         validators.values().removeIf(account -> account.debt <= 0);

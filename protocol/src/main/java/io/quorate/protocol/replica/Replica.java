@@ -60,7 +60,10 @@ public final class Replica implements Ingress.Knowledge {
     private static final int TICKS_PER_SECOND = 4;
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
 
-    /** Maximum distance from the head of a block that a stranger serves. Blocks above a gap wait in memory and journal. */
+    /**
+     * Maximum distance from the head of a block that an untrusted peer serves. Blocks above a gap wait in memory and
+     * journal.
+     */
     static final int MAX_UNTRUSTED_BLOCKS_AHEAD = 4_096;
 
     /** Number of certificates that are read from the store at a time. A round has at most three. */

@@ -282,7 +282,10 @@ final class StartupGuard {
         return answered(consensus).count() == consensus.epoch().set().size() - 1;
     }
 
-    /** A vote that the journal has lost may have reached only a stranger, who is not asked and can prove it later. */
+    /**
+     * A vote that the journal has lost may have reached only an untrusted peer, which is not asked and can prove it
+     * later.
+     */
     private int listeningTicks(ConsensusState consensus) {
         boolean journalLost = !hasSigningHistory || journalIncomplete || hasCaughtUpBlocks(consensus);
         return journalLost && consensus.epoch().set().isQuorum(answered(consensus))

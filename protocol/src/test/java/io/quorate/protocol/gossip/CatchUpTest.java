@@ -104,7 +104,7 @@ class CatchUpTest {
 
     /** Claims cost nothing, so only blocks that turned out final support them. */
     @Test
-    void aStrangersHeightIsNoTargetUntilItsBlocksBecomeFinal() {
+    void anUntrustedPeersHeightIsNoTargetUntilItsBlocksBecomeFinal() {
         claims(A, 1_000);
         tick(0);
         assertThat(catchUp.target(Height.ZERO, SET)).isEmpty();
@@ -215,13 +215,13 @@ class CatchUpTest {
         assertThat(network.sent).isEmpty();
     }
 
-    /** Strangers are free to create, and each new one that claims a greater height gets its turn. */
+    /** Untrusted peers are free to create, and each new one that claims a greater height gets its turn. */
     @Test
-    void aValidatorIsAskedSoonDespiteManyStrangersThatClaimToBeAhead() {
+    void aValidatorIsAskedSoonDespiteManyUntrustedPeersThatClaimToBeAhead() {
         for (int i = 0; i < 100; i++) {
-            PeerId stranger = new PeerId("stranger " + i);
-            peers.connected(stranger, Optional.empty());
-            claims(stranger, Long.MAX_VALUE);
+            PeerId untrusted = new PeerId("untrusted " + i);
+            peers.connected(untrusted, Optional.empty());
+            claims(untrusted, Long.MAX_VALUE);
         }
         PeerId validator = new PeerId("validator");
         peers.connected(validator, Optional.of(KEYS.get(1)));
@@ -248,11 +248,11 @@ class CatchUpTest {
     }
 
     /**
-     * Of four validators one may lie, and so may strangers. Otherwise one of them could make the node report that it
-     * is behind.
+     * Of four validators one may be Byzantine, and so may any untrusted peer. Otherwise one of them could make the node
+     * report that it is behind.
      */
     @Test
-    void aHeightNeedsMoreValidatorsThanMayLieToBeATarget() {
+    void aHeightIsATargetOnlyIfAnHonestValidatorMustHaveReportedIt() {
         for (int i = 1; i < KEYS.size(); i++) {
             peers.connected(new PeerId("validator " + i), Optional.of(KEYS.get(i)));
             claims(new PeerId("validator " + i), 10);
@@ -344,7 +344,10 @@ class CatchUpTest {
         assertThat(network.sent).extracting(RecordingNetwork.Sent::to).containsOnly(A);
     }
 
-    /** Soak seed 604035: peers that joined the list before and after the asked one gave the liar every turn. */
+    /**
+     * Soak seed 604035: peers that joined the list before and after the asked one gave the Byzantine validator every
+     * turn.
+     */
     @Test
     void noPeerIsAskedAgainBeforeAllOthersWereThoughNewOnesConnect() {
         PeerId c = new PeerId("c");
@@ -379,7 +382,7 @@ class CatchUpTest {
 
     /** The slowest pace that is in time may be slower than the chain. */
     @Test
-    void aStrangerThatServesTrueBlocksSlowlyLosesItsTurn() {
+    void anUntrustedPeerThatServesTrueBlocksSlowlyLosesItsTurn() {
         claims(A, 10_000);
         tick(0);
         peers.connected(B, Optional.of(KEYS.get(0)));

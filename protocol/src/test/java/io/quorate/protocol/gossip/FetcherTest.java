@@ -184,7 +184,7 @@ class FetcherTest {
     }
 
     @Test
-    void aValidatorIsAskedBeforeAnyNumberOfStrangers() {
+    void aValidatorIsAskedBeforeAnyNumberOfUntrustedPeers() {
         for (int i = 0; i < 50; i++) {
             peers.connected(new PeerId("a" + i), Optional.empty());
         }
@@ -196,11 +196,11 @@ class FetcherTest {
         assertThat(network.sent.stream().map(RecordingNetwork.Sent::to)).containsExactly(VALIDATOR);
     }
 
-    /** Strangers that connect first to a restarted node could else keep it waiting for each of them. */
+    /** Untrusted peers that connect first to a restarted node could else keep it waiting for each of them. */
     @Test
     void everySecondAttemptGoesToAValidatorThatConnectedLate() {
         for (int i = 0; i < 25; i++) {
-            peers.connected(new PeerId("stranger" + i), Optional.empty());
+            peers.connected(new PeerId("untrusted" + i), Optional.empty());
         }
         fetcher.requestBlock(block(1), Optional.empty());
         fetcher.onTimer();

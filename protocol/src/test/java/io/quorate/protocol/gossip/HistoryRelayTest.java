@@ -23,15 +23,15 @@ class HistoryRelayTest {
 
     @Test
     void replayedQuestionsOfAnEarlierProcessDoNotUseUpTheTurnOfTheNewOne() {
-        assertThat(takes("stranger", 1_000)).isTrue();
+        assertThat(takes("untrusted", 1_000)).isTrue();
 
         assertThat(takes("validator", 2_000)).isTrue();
     }
 
     @Test
-    void strangersThatBringARequestFirstDoNotKeepTheAnswerFromAnHonestRelay() {
-        for (int stranger = 0; stranger < 50; stranger++) {
-            takes("stranger " + stranger, 1_000);
+    void untrustedPeersThatBringARequestFirstDoNotKeepTheAnswerFromAnHonestRelay() {
+        for (int untrusted = 0; untrusted < 50; untrusted++) {
+            takes("untrusted " + untrusted, 1_000);
         }
 
         assertThat(takes("relay", 1_000)).isTrue();

@@ -28,7 +28,7 @@ class ServingQuotaTest {
     }
 
     @Test
-    void manyStrangersTogetherAreServedLittleMoreThanOne() {
+    void manyUntrustedPeersTogetherAreServedLittleMoreThanOne() {
         long one = 0;
         ServingQuota singleQuota = new ServingQuota();
         for (int tick = 0; tick < TICKS; tick++) {
@@ -83,8 +83,8 @@ class ServingQuotaTest {
         assertThat(fresh).isBetween(TICKS * (2L << 20), TICKS * (4L << 20));
     }
 
-    private void settle(PeerId stranger) {
-        quota.tryCharge(stranger, false, 0);
+    private void settle(PeerId untrusted) {
+        quota.tryCharge(untrusted, false, 0);
         for (int tick = 0; tick < ServingQuota.PROBATION_TICKS; tick++) {
             quota.refill(peer -> true);
         }

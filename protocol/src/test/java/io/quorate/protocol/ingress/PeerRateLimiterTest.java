@@ -334,7 +334,7 @@ class PeerRateLimiterTest {
     }
 
     @Test
-    void strangersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
+    void untrustedPeersThatComeAndGoDoNotMakeALateAnswerUnrequested() {
         rateLimiter.send(BOB, new Message.RangeRequest(new Height(1), 8));
         for (int i = 0; i < 2_000; i++) {
             rateLimiter.admit(new PeerId("peer" + i), SMALL);

@@ -45,7 +45,7 @@ class MempoolTest {
     }
 
     @Test
-    void aKnownTransactionKeepsItsPlace() {
+    void aKnownTransactionKeepsItsPosition() {
         Mempool mempool = mempool(10, 10);
         List<Transaction> given = addAll(mempool, 3);
         assertThat(mempool.add(Verified.trusted(given.get(0)), Optional.empty(), 9))

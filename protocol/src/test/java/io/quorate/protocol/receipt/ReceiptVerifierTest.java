@@ -502,16 +502,16 @@ class ReceiptVerifierTest {
     }
 
     @Test
-    void aSetOfStrangersIsNotTrusted() {
-        ValidatorSet strangers = EpochChain.set(20, 21, 22, 23);
+    void aSetOfOutsidersIsNotTrusted() {
+        ValidatorSet outsiders = EpochChain.set(20, 21, 22, 23);
         for (long epoch = 1; epoch <= 5; epoch++) {
-            refused(madeUp(new Epoch(epoch), strangers, strangers), Check.TRUST);
+            refused(madeUp(new Epoch(epoch), outsiders, outsiders), Check.TRUST);
         }
     }
 
     @Test
     void aQuorumOfTheTrustedSetIsNeeded() {
-        // Two of the four genesis validators with four strangers: a quorum of the made-up set, but only half of the
+        // Two of the four genesis validators with four outsiders: a quorum of the made-up set, but only half of the
         // trusted set.
         ValidatorSet mixed = EpochChain.set(0, 1, 20, 21, 22, 23);
         refused(madeUp(new Epoch(3), mixed, mixed), Check.TRUST);
@@ -645,8 +645,8 @@ class ReceiptVerifierTest {
     @Test
     void checksRunInTheirDeclaredOrder() {
         // Every part of this receipt is wrong, so the first check that looks at one must refuse it.
-        ValidatorSet strangers = EpochChain.set(20, 21);
-        BlockHeader header = madeUp(CHAIN.header(4), new Epoch(3), strangers);
+        ValidatorSet outsiders = EpochChain.set(20, 21);
+        BlockHeader header = madeUp(CHAIN.header(4), new Epoch(3), outsiders);
         Certificate bad =
                 new Certificate(Subject.notarize(Round.of(9, 9), View.ZERO, header.id()), Signers.none(7), List.of());
         Receipt wrong = new Receipt(

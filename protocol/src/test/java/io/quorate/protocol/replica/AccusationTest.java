@@ -428,9 +428,9 @@ class AccusationTest {
     @Test
     void furtherInvalidProposalsAreReportedOnceThePoolHasRoom() {
         Solo solo = replica(chain);
-        int liar = chain.leader(1);
+        int byzantine = chain.leader(1);
         List<Integer> led = IntStream.range(1, 60)
-                .filter(view -> chain.leader(view) == liar)
+                .filter(view -> chain.leader(view) == byzantine)
                 .limit(6)
                 .boxed()
                 .toList();

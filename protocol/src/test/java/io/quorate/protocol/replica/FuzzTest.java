@@ -32,13 +32,13 @@ class FuzzTest {
         for (long seed = 0; seed < 6; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Samples samples = new Samples(seed);
-            int liar = random.nextInt(4);
-            Solo solo = new Solo(chain, (liar + 1) % 4).start();
+            int byzantine = random.nextInt(4);
+            Solo solo = new Solo(chain, (byzantine + 1) % 4).start();
             List<Block> blocks = new ArrayList<>(List.of(chain.root));
             for (int i = 0; i < 1_500; i++) {
-                Message message = message(random, samples, liar, blocks);
+                Message message = message(random, samples, byzantine, blocks);
                 try {
-                    solo.from(liar, message);
+                    solo.from(byzantine, message);
                     if (random.nextInt(20) == 0) {
                         solo.fire(randomTimer(random));
                         solo.clock = solo.clock.plus(Duration.ofMillis(random.nextInt(500)));
@@ -65,11 +65,11 @@ class FuzzTest {
         }
     }
 
-    private Message message(SplittableRandom random, Samples samples, int liar, List<Block> blocks) {
+    private Message message(SplittableRandom random, Samples samples, int byzantine, List<Block> blocks) {
         Block known = blocks.get(random.nextInt(blocks.size()));
         switch (random.nextInt(8)) {
             case 0 -> {
-                return new Message.VoteMessage(chain.vote(liar, subject(random, known.id())));
+                return new Message.VoteMessage(chain.vote(byzantine, subject(random, known.id())));
             }
             case 1 -> {
                 Block block = chain.block(known, 1 + random.nextInt(80), random.nextInt(5_000));
@@ -78,7 +78,8 @@ class FuzzTest {
                 View parent = new View(random.nextLong(view.number()));
                 return new Message.ProposalMessage(
                         new Proposal(
-                                block, chain.vote(liar, Subject.notarize(new Round(EPOCH, view), parent, block.id()))),
+                                block,
+                                chain.vote(byzantine, Subject.notarize(new Round(EPOCH, view), parent, block.id()))),
                         Optional.empty());
             }
             case 2 -> {
@@ -94,7 +95,7 @@ class FuzzTest {
                 return new Message.StatusMessage(samples.status());
             }
             case 6 -> {
-                return new Message.CertificateMessage(chain.certificate(subject(random, known.id()), liar));
+                return new Message.CertificateMessage(chain.certificate(subject(random, known.id()), byzantine));
             }
             default -> {
                 return samples.messages().get(random.nextInt(9));

@@ -226,13 +226,13 @@ class HostileInputTest {
     @Test
     void aProposalByAnotherThanTheLeaderDoesNotStopTheFetch() {
         Block block = chain.block(chain.root, 1, 1_000);
-        int stranger = (chain.leader(1) + 1) % 4 == 0 ? (chain.leader(1) + 2) % 4 : (chain.leader(1) + 1) % 4;
+        int untrusted = (chain.leader(1) + 1) % 4 == 0 ? (chain.leader(1) + 2) % 4 : (chain.leader(1) + 1) % 4;
         solo.start().certify(finalizes(1, 0, block), 1, 2, 3);
 
         solo.from(
-                stranger,
+                untrusted,
                 new Message.ProposalMessage(
-                        new Proposal(block, chain.vote(stranger, notarizes(1, 0, block))), Optional.empty()));
+                        new Proposal(block, chain.vote(untrusted, notarizes(1, 0, block))), Optional.empty()));
         solo.sent.clear();
         solo.fire(Timer.Fetch.class);
 
@@ -254,17 +254,18 @@ class HostileInputTest {
     }
 
     @Test
-    void manyStrangersTogetherAreServedLittleMoreThanOneButEachGetsSomething() {
+    void manyUntrustedPeersTogetherAreServedLittleMoreThanOneButEachGetsSomething() {
         finalizeChain(64);
-        List<PeerId> strangers = IntStream.range(100, 120).mapToObj(Solo::peer).toList();
-        strangers.forEach(stranger -> solo.step(new Input.Connected(stranger, Optional.empty())));
+        List<PeerId> untrustedPeers =
+                IntStream.range(100, 120).mapToObj(Solo::peer).toList();
+        untrustedPeers.forEach(untrusted -> solo.step(new Input.Connected(untrusted, Optional.empty())));
 
         for (int i = 0; i < 100; i++) {
-            strangers.forEach(stranger -> solo.from(stranger, new Message.RangeRequest(new Height(1), 64)));
+            untrustedPeers.forEach(untrusted -> solo.from(untrusted, new Message.RangeRequest(new Height(1), 64)));
         }
 
         assertThat(solo.sent(Message.BlockResponse.class)).hasSizeLessThan(1_088 + 20 * 64);
-        assertThat(servedTo()).containsAll(strangers);
+        assertThat(servedTo()).containsAll(untrustedPeers);
         solo.from(1, new Message.RangeRequest(new Height(1), 64));
         solo.from(1, new Message.RangeRequest(new Height(1), 64));
         assertThat(solo.sent.stream().filter(one -> one.to().equals(Optional.of(Solo.peer(1)))))

@@ -126,11 +126,11 @@ class LivenessTest {
         java.util.Arrays.fill(powers, 1);
         TestChain largeChain = new TestChain(Duration.ofHours(1), powers);
         Solo one = new Solo(largeChain, 39).start();
-        for (int liar = 0; liar < 13; liar++) {
+        for (int byzantine = 0; byzantine < 13; byzantine++) {
             for (int i = 0; i < 2; i++) {
-                Block junk = largeChain.block(largeChain.root, 1, 5_000 + 100 * liar + i);
-                one.votes(notarizes(1, 0, junk), liar);
-                one.votes(finalizes(1, 0, junk), liar);
+                Block junk = largeChain.block(largeChain.root, 1, 5_000 + 100 * byzantine + i);
+                one.votes(notarizes(1, 0, junk), byzantine);
+                one.votes(finalizes(1, 0, junk), byzantine);
             }
         }
         one.votes(nullifies(1), IntStream.range(13, 36).toArray());
@@ -189,24 +189,24 @@ class LivenessTest {
         assertThat(one.round().view().number()).isBetween(1_000L, 1_200L);
     }
 
-    /** Each block names the next one to fetch, so a stranger could serve a whole epoch from its end. */
+    /** Each block names the next one to fetch, so an untrusted peer could serve a whole epoch from its end. */
     @Test
-    void aStrangerCannotFillAReplicaThatIsBehindWithBlocksFromTheLastOneDown() {
+    void anUntrustedPeerCannotFillAReplicaThatIsBehindWithBlocksFromTheLastOneDown() {
         int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 100;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
             blocks.add(chain.block(blocks.get(view - 1), view, 1_000));
         }
-        PeerId stranger = new PeerId("stranger");
+        PeerId untrusted = new PeerId("untrusted");
         Solo one = new Solo(chain, 0).start().certify(finalizes(last, last - 1, blocks.get(last)), 1, 2, 3);
-        one.step(new Input.Connected(stranger, Optional.empty()));
+        one.step(new Input.Connected(untrusted, Optional.empty()));
 
         for (int view = last; view > last - 50; view--) {
             Certificate finalization = chain.certificate(finalizes(view, view - 1, blocks.get(view)), 1, 2, 3);
-            one.from(stranger, new Message.BlockResponse(blocks.get(view), Optional.of(finalization)));
+            one.from(untrusted, new Message.BlockResponse(blocks.get(view), Optional.of(finalization)));
         }
         Vote proposed = chain.vote(chain.leader(last), notarizes(last, last - 1, blocks.get(last)));
-        one.from(stranger, new Message.ProposalMessage(new Proposal(blocks.get(last), proposed), Optional.empty()));
+        one.from(untrusted, new Message.ProposalMessage(new Proposal(blocks.get(last), proposed), Optional.empty()));
         assertThat(one.journalled(SigningJournal.Entry.Stored.class)).isZero();
         assertThat(one.journalled(SigningJournal.Entry.Held.class)).isOne();
 
@@ -216,7 +216,7 @@ class LivenessTest {
 
     /** A hidden validator gets all proposals from relays. It must vote for them, however long finality has been missing. */
     @Test
-    void aStrangersProposalIsTakenIfAllBlocksBelowItAreHeld() {
+    void anUntrustedPeersProposalIsTakenIfAllBlocksBelowItAreHeld() {
         int last = Replica.MAX_UNTRUSTED_BLOCKS_AHEAD + 1;
         List<Block> blocks = new ArrayList<>(List.of(chain.root));
         for (int view = 1; view <= last; view++) {
@@ -240,16 +240,16 @@ class LivenessTest {
     /** An old block may need several reads of the disk, however short it is. The replica's thread waits for them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void strangersGetFewStoredBlocksInATick(boolean byHeight) {
+    void untrustedPeersGetFewStoredBlocksInATick(boolean byHeight) {
         Block block = chain.block(chain.root, 1, 1_000);
         Solo one = new Solo(chain, 0).start().propose(block, 1, 0).certify(finalizes(1, 0, block), 1, 2, 3);
-        PeerId stranger = new PeerId("stranger");
-        one.step(new Input.Connected(stranger, Optional.empty()));
+        PeerId untrusted = new PeerId("untrusted");
+        one.step(new Input.Connected(untrusted, Optional.empty()));
         Message request =
                 byHeight ? new Message.RangeRequest(block.height(), 1) : new Message.BlockRequest(chain.root.id());
 
         for (int i = 0; i < 200; i++) {
-            one.from(stranger, request);
+            one.from(untrusted, request);
         }
 
         assertThat(one.sent(Message.BlockResponse.class)).hasSizeBetween(1, 64);

@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
  * consensus.md, Evidence.
  */
 class SplitVotesTest {
-    private static final int LIAR = 6;
+    private static final int BYZANTINE = 6;
 
     private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1, 1, 1, 1);
     private final Block red = chain.block(chain.root, 1, 1_000);
     private final Solo solo = new Solo(chain, 5);
 
-    /** Finalizes the first view without the liar's vote in its certificates. */
+    /** Finalizes the first view without the Byzantine validator's vote in its certificates. */
     private void decide() {
         solo.start().propose(red, 1, 0);
         solo.certify(notarizes(1, 0, red), 0, 1, 2, 3, 4).certify(finalizes(1, 0, red), 0, 1, 2, 3, 4);
@@ -42,13 +42,14 @@ class SplitVotesTest {
     }
 
     private void assertProven() {
-        Evidence expected = Evidence.of(chain.vote(LIAR, nullifies(1)), chain.vote(LIAR, finalizes(1, 0, red)))
+        Evidence expected = Evidence.of(
+                        chain.vote(BYZANTINE, nullifies(1)), chain.vote(BYZANTINE, finalizes(1, 0, red)))
                 .orElseThrow();
         assertThat(solo.replica().snapshot().evidence()).containsExactly(expected);
     }
 
     private VoteHoldings nullified() {
-        return new VoteHoldings(nullifies(1), Signers.none(chain.set.size()).with(new ValidatorIndex(LIAR)));
+        return new VoteHoldings(nullifies(1), Signers.none(chain.set.size()).with(new ValidatorIndex(BYZANTINE)));
     }
 
     private List<VoteHoldings> reportedDissent() {
@@ -60,9 +61,9 @@ class SplitVotesTest {
     @Test
     void signersOfASecondCertificateAreComparedToo() {
         decide();
-        solo.votes(nullifies(1), LIAR);
+        solo.votes(nullifies(1), BYZANTINE);
 
-        solo.certify(finalizes(1, 0, red), 0, 1, 2, 3, LIAR);
+        solo.certify(finalizes(1, 0, red), 0, 1, 2, 3, BYZANTINE);
 
         assertProven();
     }
@@ -70,14 +71,14 @@ class SplitVotesTest {
     @Test
     void aForgedSecondCertificatePenalizesItsSender() {
         decide();
-        solo.votes(nullifies(1), LIAR);
+        solo.votes(nullifies(1), BYZANTINE);
 
         solo.from(
                 0,
                 new Message.CertificateMessage(new Certificate(
                         finalizes(1, 0, red),
                         nullified().voters(),
-                        List.of(chain.vote(LIAR, nullifies(1)).signature()))));
+                        List.of(chain.vote(BYZANTINE, nullifies(1)).signature()))));
 
         assertThat(solo.replica().snapshot().evidence()).isEmpty();
         assertThat(solo.faults).isNotEmpty();
@@ -88,10 +89,10 @@ class SplitVotesTest {
         decide();
         assertThat(reportedDissent()).isEmpty();
 
-        solo.votes(nullifies(1), LIAR);
+        solo.votes(nullifies(1), BYZANTINE);
         assertThat(reportedDissent()).containsExactly(nullified());
 
-        solo.votes(finalizes(1, 0, red), LIAR);
+        solo.votes(finalizes(1, 0, red), BYZANTINE);
         assertProven();
         assertThat(reportedDissent()).isEmpty();
     }
@@ -99,20 +100,20 @@ class SplitVotesTest {
     @Test
     void aVoteThatConflictsWithAPeersStatusIsSentToThatPeer() {
         decide();
-        solo.votes(finalizes(1, 0, red), LIAR);
+        solo.votes(finalizes(1, 0, red), BYZANTINE);
         solo.sent.clear();
 
         peerTells(round(1), nullified());
 
         assertThat(solo.sent)
                 .contains(new Solo.Sent(
-                        Optional.of(peer(1)), new Message.VoteMessage(chain.vote(LIAR, finalizes(1, 0, red)))));
+                        Optional.of(peer(1)), new Message.VoteMessage(chain.vote(BYZANTINE, finalizes(1, 0, red)))));
     }
 
     @Test
     void aVoteThatAgreesWithAPeersStatusIsNotSent() {
         decide();
-        solo.votes(finalizes(1, 0, red), LIAR).sent.clear();
+        solo.votes(finalizes(1, 0, red), BYZANTINE).sent.clear();
 
         peerTells(
                 Round.GENESIS,
@@ -124,13 +125,13 @@ class SplitVotesTest {
     @Test
     void votersOfALargerSetAreNotSearched() {
         decide();
-        solo.votes(finalizes(1, 0, red), LIAR).sent.clear();
-        VoteHoldings madeUp = new VoteHoldings(nullifies(1), Signers.none(1_000).with(new ValidatorIndex(LIAR)));
+        solo.votes(finalizes(1, 0, red), BYZANTINE).sent.clear();
+        VoteHoldings madeUp = new VoteHoldings(nullifies(1), Signers.none(1_000).with(new ValidatorIndex(BYZANTINE)));
 
         peerTells(round(1), madeUp);
 
         assertThat(solo.sent(Message.VoteMessage.class))
-                .noneMatch(sent -> sent.vote().validator().equals(new ValidatorIndex(LIAR)));
+                .noneMatch(sent -> sent.vote().validator().equals(new ValidatorIndex(BYZANTINE)));
     }
 
     private void peerTells(Round finalized, VoteHoldings held) {

@@ -102,18 +102,18 @@ class StartupTest {
         assertThat(solo.cast()).containsOnly(notarizes(1, 0, block));
     }
 
-    /** A liar must not put a vote into the journal, which would keep this validator from casting its own. */
+    /** A Byzantine validator must not put a vote into the journal, which would keep this validator from casting its own. */
     @Test
     void anAnswerWithAForgeryIsIgnoredAndItsSenderPenalized() {
         Solo solo = asking();
-        int liar = other(solo, 1);
+        int byzantine = other(solo, 1);
         Vote own = chain.vote(solo.self, nullifies(1));
-        Vote foreign = chain.vote(liar, nullifies(1));
+        Vote foreign = chain.vote(byzantine, nullifies(1));
         Vote forged = new Vote(own.subject(), own.validator(), foreign.signature());
 
-        solo.answerHistory(liar, liar, Round.GENESIS, List.of(forged));
-        solo.answerHistory(liar, liar, Round.GENESIS, List.of(foreign));
-        solo.answerHistory(other(solo, 2), liar, Round.GENESIS, List.of(own));
+        solo.answerHistory(byzantine, byzantine, Round.GENESIS, List.of(forged));
+        solo.answerHistory(byzantine, byzantine, Round.GENESIS, List.of(foreign));
+        solo.answerHistory(other(solo, 2), byzantine, Round.GENESIS, List.of(own));
 
         assertThat(solo.faults).hasSize(3);
         assertThat(solo.journalled(SigningJournal.Entry.Signed.class)).isZero();
@@ -160,7 +160,7 @@ class StartupTest {
     }
 
     @Test
-    void anOldVoteThatALiarKeptBackDoesNotSilence() {
+    void anOldVoteThatAByzantineValidatorKeptBackDoesNotSilence() {
         Solo solo = asking();
         solo.othersAnswer = true;
         solo.restart();
@@ -264,7 +264,7 @@ class StartupTest {
         assertThat(state(solo)).isEqualTo(SigningState.SIGNING);
     }
 
-    /** The liar always claims to have more votes, but never sends them. */
+    /** The Byzantine validator always claims to have more votes, but never sends them. */
     @Test
     void aResponderThatNeverEndsItsHistoryDoesNotPreventSigning() {
         Solo solo = asking();
@@ -272,17 +272,17 @@ class StartupTest {
             List<Message.HistoryRequest> asked = solo.sent(Message.HistoryRequest.class);
             HistoryQuery query = asked.get(asked.size() - 1).query();
             if (query.above().equals(Round.GENESIS)) {
-                int liar = other(solo, 3);
+                int byzantine = other(solo, 3);
                 HistoryAnswer more = new HistoryAnswer(
                         query,
-                        TestChain.signer(liar).publicKey(),
+                        TestChain.signer(byzantine).publicKey(),
                         Round.GENESIS,
                         false,
                         List.of(chain.vote(solo.self, nullifies(1))));
                 solo.from(
-                        liar,
+                        byzantine,
                         new Message.HistoryResponse(
-                                more, TestChain.signer(liar).sign(SigningBytes.of(chain.genesis.chain(), more))));
+                                more, TestChain.signer(byzantine).sign(SigningBytes.of(chain.genesis.chain(), more))));
             }
             answerPage(solo, other(solo, 1), 300);
             answerPage(solo, other(solo, 2), 300);
@@ -317,11 +317,11 @@ class StartupTest {
     }
 
     /**
-     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where strangers
+     * A validator behind a sentry asks through a node that isn't a validator, and that gets no quota where untrusted peers
      * used it up.
      */
     @Test
-    void strangersCannotUseUpAValidatorsHistoryRequest() {
+    void untrustedPeersCannotUseUpAValidatorsHistoryRequest() {
         Solo solo = new Solo(chain, 0).start();
         for (int i = 0; i < 1_100; i++) {
             solo.from(Solo.peer(8), new Message.VoteRequest(round(1)));
@@ -364,13 +364,13 @@ class StartupTest {
     }
 
     @Test
-    void strangersGetNoHistoryAnswer() {
+    void untrustedPeersGetNoHistoryAnswer() {
         Solo solo = new Solo(chain, 0).start();
-        Solo stranger = new Solo(new TestChain(Duration.ofHours(1), 1, 1, 1, 1, 1), 4);
-        stranger.othersAnswer = false;
-        stranger.start();
+        Solo untrusted = new Solo(new TestChain(Duration.ofHours(1), 1, 1, 1, 1, 1), 4);
+        untrusted.othersAnswer = false;
+        untrusted.start();
         Optional<Message.HistoryRequest> question =
-                stranger.sent(Message.HistoryRequest.class).stream().findFirst();
+                untrusted.sent(Message.HistoryRequest.class).stream().findFirst();
 
         solo.from(1, question.orElseThrow());
 

@@ -172,12 +172,12 @@ class TransactionForwardingTest {
     }
 
     @Test
-    void triggersFromStrangersOrForOtherViewsAreIgnored() {
+    void triggersFromUntrustedPeersOrForOtherViewsAreIgnored() {
         Solo solo = new Solo(chain, leader).start();
-        PeerId stranger = new PeerId("stranger");
-        solo.step(new Input.Connected(stranger, Optional.empty()));
+        PeerId untrusted = new PeerId("untrusted");
+        solo.step(new Input.Connected(untrusted, Optional.empty()));
 
-        solo.from(stranger, new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
+        solo.from(untrusted, new Message.TransactionsMessage(Optional.of(round(1)), List.of()));
         solo.from(follower, new Message.TransactionsMessage(Optional.of(Round.of(1, 7)), List.of()));
 
         assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
@@ -254,11 +254,11 @@ class TransactionForwardingTest {
         Solo solo = new Solo(chain, follower).start();
         Transaction transaction = transaction(solo, 1);
         solo.step(new Input.Submitted(List.of(Verified.trusted(transaction))));
-        List<PeerId> strangers = List.of(new PeerId("stranger1"), new PeerId("stranger2"));
+        List<PeerId> untrustedPeers = List.of(new PeerId("untrusted1"), new PeerId("untrusted2"));
         for (int other : others(solo)) {
             solo.step(new Input.Disconnected(peer(other)));
         }
-        strangers.forEach(stranger -> solo.step(new Input.Connected(stranger, Optional.empty())));
+        untrustedPeers.forEach(untrusted -> solo.step(new Input.Connected(untrusted, Optional.empty())));
         solo.sent.clear();
 
         for (long view = 1; view <= 12; view++) {
@@ -272,7 +272,7 @@ class TransactionForwardingTest {
         assertThat(solo.sent.stream()
                         .filter(sent -> sent.message() instanceof Message.TransactionsMessage)
                         .map(sent -> sent.to().orElseThrow()))
-                .containsAll(strangers);
+                .containsAll(untrustedPeers);
     }
 
     /**
@@ -428,12 +428,12 @@ class TransactionForwardingTest {
     @Test
     void withheldTransactionsAreNeitherForwardedNorProposed() {
         Solo solo = new Solo(chain, leader).start();
-        PeerId stranger = new PeerId("stranger");
-        solo.step(new Input.Connected(stranger, Optional.empty()));
+        PeerId untrusted = new PeerId("untrusted");
+        solo.step(new Input.Connected(untrusted, Optional.empty()));
         Message.TransactionsMessage secret =
                 new Message.TransactionsMessage(Optional.empty(), List.of(transaction(solo, 1, LogApplication.SECRET)));
 
-        solo.from(stranger, secret);
+        solo.from(untrusted, secret);
         assertThat(sentTransactions(solo)).isEmpty();
         assertThat(solo.sent(Message.ProposalMessage.class)).isEmpty();
 
@@ -442,7 +442,7 @@ class TransactionForwardingTest {
         Block block = proposed(solo);
         solo.certify(notarizes(1, 0, block), others(solo)).certify(finalizes(1, 0, block), others(solo));
         solo.sent.clear();
-        solo.from(stranger, secret);
+        solo.from(untrusted, secret);
         assertThat(sentTransactions(solo))
                 .isNotEmpty()
                 .allMatch(message -> message.transactions().equals(secret.transactions()));
@@ -569,7 +569,7 @@ class TransactionForwardingTest {
         assertThat(block.bodyMatchesHeader()).isTrue();
     }
 
-    /** The node lets strangers repeat cheaply what was pooled. A refused transaction could be valid later. */
+    /** The node lets untrusted peers repeat cheaply what was pooled. A refused transaction could be valid later. */
     @Test
     void onlyATransactionThatEntersTheMempoolIsReportedAsPooled() {
         Solo solo = new Solo(chain, follower).start();

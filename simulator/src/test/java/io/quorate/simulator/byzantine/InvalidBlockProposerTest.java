@@ -40,14 +40,14 @@ class InvalidBlockProposerTest {
 
     private final Signer signer = new SimulatedScheme(1).signer(new byte[32]);
     private final ValidatorSet set = ValidatorSet.of(List.of(new Validator(signer.publicKey(), new VotingPower(1), 1)));
-    private final AdversaryContext liar = new AdversaryContext(
+    private final AdversaryContext byzantine = new AdversaryContext(
             0,
             CHAIN,
             set,
             epoch -> Optional.of(set),
             signer,
             signer,
-            SeededRandom.of(1, "liar"),
+            SeededRandom.of(1, "byzantine"),
             (to, message, afterMicros) -> {});
     private final Block block = Block.of(
             new BlockHeader(
@@ -69,12 +69,12 @@ class InvalidBlockProposerTest {
             List.of());
 
     private Vote notarize(Round round) {
-        return liar.sign(Subject.notarize(round, View.ZERO, block.id()));
+        return byzantine.sign(Subject.notarize(round, View.ZERO, block.id()));
     }
 
     private List<Message> sentInstead(Adversary adversary, Message message) {
         List<Message> sentInstead = new ArrayList<>();
-        adversary.onSend(liar, 1, message, sentInstead::add);
+        adversary.onSend(byzantine, 1, message, sentInstead::add);
         return sentInstead;
     }
 
@@ -88,7 +88,7 @@ class InvalidBlockProposerTest {
         Adversary adversary = Adversaries.of(kind);
         Message.ProposalMessage proposal =
                 new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty());
-        liar.recordSent(proposal);
+        byzantine.recordSent(proposal);
 
         assertThat(sentInstead(adversary, new Message.VoteMessage(notarize(ROUND))))
                 .isEmpty();
@@ -104,7 +104,7 @@ class InvalidBlockProposerTest {
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
     void evidenceAgainstItselfIsSuppressed(BehaviorKind kind) {
-        Vote other = liar.sign(Subject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
+        Vote other = byzantine.sign(Subject.notarize(ROUND, View.ZERO, new BlockId(Sha256.hash(new byte[] {3}))));
         Evidence evidence = Evidence.of(notarize(ROUND), other).orElseThrow();
 
         assertThat(sentInstead(Adversaries.of(kind), new Message.EvidenceMessage(evidence)))
@@ -114,7 +114,7 @@ class InvalidBlockProposerTest {
     @ParameterizedTest
     @EnumSource(names = {"OVER_LIMIT", "BAD_TRANSACTION"})
     void votesInOtherRoundsAreSent(BehaviorKind kind) {
-        liar.recordSent(new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty()));
+        byzantine.recordSent(new Message.ProposalMessage(new Proposal(block, notarize(ROUND)), Optional.empty()));
         Message vote = new Message.VoteMessage(notarize(Round.of(1, 2)));
 
         assertThat(sentInstead(Adversaries.of(kind), vote)).containsExactly(vote);

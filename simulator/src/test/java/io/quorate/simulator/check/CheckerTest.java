@@ -40,13 +40,13 @@ import org.junit.jupiter.api.Test;
  * validators can break.
  */
 class CheckerTest {
-    private static final int LIAR = 3;
+    private static final int BYZANTINE = 3;
     private static final ChainId CHAIN = new ChainId(Sha256.hash(new byte[] {7}));
     private static final Hash ROOT = MerkleTree.root(List.of());
-    private static final ValidatorIndex INDEX = new ValidatorIndex(LIAR);
+    private static final ValidatorIndex INDEX = new ValidatorIndex(BYZANTINE);
 
     private final Checker checker =
-            new Checker(genesis(), LIAR + 1, node -> node != LIAR, transaction -> true, transaction -> false);
+            new Checker(genesis(), BYZANTINE + 1, node -> node != BYZANTINE, transaction -> true, transaction -> false);
 
     private static Genesis genesis() {
         SimulatedScheme scheme = new SimulatedScheme(1);
@@ -60,7 +60,7 @@ class CheckerTest {
                         Duration.ofSeconds(1),
                         Duration.ofHours(1),
                         new BlockLimits(1 << 20, 1_000),
-                        IntStream.rangeClosed(0, LIAR)
+                        IntStream.rangeClosed(0, BYZANTINE)
                                 .mapToObj(i -> new Genesis.Member(
                                         "node " + i,
                                         scheme.named("validator " + i).publicKey(),
@@ -88,9 +88,9 @@ class CheckerTest {
 
     private void certify(Subject subject) {
         BitSet three = new BitSet();
-        three.set(0, LIAR);
+        three.set(0, BYZANTINE);
         Signature none = Signature.of(new byte[64]);
-        checker.certified(0, new Certificate(subject, Signers.of(LIAR + 1, three), List.of(none, none, none)));
+        checker.certified(0, new Certificate(subject, Signers.of(BYZANTINE + 1, three), List.of(none, none, none)));
     }
 
     private static Block block(long height, BlockId parent, long time) {

@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 
 /** An invalid proposal is attributed to the leader of its own round, whenever it arrives. */
 class ProposalCheckTest {
-    private static final int LIAR = 3;
-    private final ProposalCheck proposalCheck = new ProposalCheck(node -> node != LIAR);
+    private static final int BYZANTINE = 3;
+    private final ProposalCheck proposalCheck = new ProposalCheck(node -> node != BYZANTINE);
 
     @Test
     void anInvalidProposalOfAByzantineLeaderIsNoViolation() {
-        proposalCheck.led(Round.of(1, 4), LIAR);
+        proposalCheck.led(Round.of(1, 4), BYZANTINE);
         assertThatCode(() -> proposalCheck.invalid(Round.of(1, 4), "bad")).doesNotThrowAnyException();
     }
 
@@ -30,7 +30,7 @@ class ProposalCheckTest {
     void anEarlyProposalIsAttributedToTheLeaderOfItsRound() {
         proposalCheck.led(Round.of(1, 4), 0);
         proposalCheck.invalid(Round.of(1, 5), "bad");
-        assertThatCode(() -> proposalCheck.led(Round.of(1, 5), LIAR)).doesNotThrowAnyException();
+        assertThatCode(() -> proposalCheck.led(Round.of(1, 5), BYZANTINE)).doesNotThrowAnyException();
     }
 
     @Test

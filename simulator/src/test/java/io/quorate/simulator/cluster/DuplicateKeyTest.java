@@ -110,7 +110,10 @@ class DuplicateKeyTest {
         cluster.runUntil(Duration.ofSeconds(6), () -> !cluster.votes(3).isEmpty());
     }
 
-    /** Only a stranger may hold what it signed in that view, and would prove a second proposal to be an equivocation. */
+    /**
+     * Only an untrusted peer may hold what it signed in that view, and would prove a second proposal to be an
+     * equivocation.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void aValidatorWithoutItsJournalLeavesTheViewInWhichAllStoppedToTheOthers(int journalLost) {

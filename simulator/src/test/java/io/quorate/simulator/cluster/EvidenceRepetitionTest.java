@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Evidence reaches all honest nodes in few messages: consensus.md, Evidence. */
 class EvidenceRepetitionTest {
-    private static final int LIAR = 3;
+    private static final int BYZANTINE = 3;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 6})
@@ -35,7 +35,7 @@ class EvidenceRepetitionTest {
         Cluster cluster = new Cluster(new Scenario(
                 7,
                 Collections.nCopies(7, 1L),
-                List.of(new ByzantineValidator(LIAR, List.of(BehaviorKind.SILENT))),
+                List.of(new ByzantineValidator(BYZANTINE, List.of(BehaviorKind.SILENT))),
                 Conditions.healthy(Delays.parse("1..5ms")),
                 List.of(),
                 ChainSettings.DEVELOPMENT,
@@ -56,7 +56,7 @@ class EvidenceRepetitionTest {
                 .orElseThrow();
         cluster.world.honest().stream()
                 .limit(finders)
-                .forEach(node -> node.receive(cluster.node(LIAR), new Message.EvidenceMessage(evidence)));
+                .forEach(node -> node.receive(cluster.node(BYZANTINE), new Message.EvidenceMessage(evidence)));
         cluster.runFor(Duration.ofSeconds(15));
 
         assertThat(cluster.accusers).containsExactly(0, 1, 2, 4, 5, 6);
@@ -67,7 +67,7 @@ class EvidenceRepetitionTest {
         byte[] bytes = SigningBytes.of(cluster.world.genesis().chain(), subject);
         return new Vote(
                 subject,
-                new ValidatorIndex(LIAR),
-                cluster.world.keys().of(LIAR).first().sign(bytes));
+                new ValidatorIndex(BYZANTINE),
+                cluster.world.keys().of(BYZANTINE).first().sign(bytes));
     }
 }

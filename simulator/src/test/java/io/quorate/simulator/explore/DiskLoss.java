@@ -65,12 +65,12 @@ final class DiskLoss {
 
     /** What a copy holds. Of the signers only the Byzantine one matters, since its vote may show that it equivocates. */
     private String disk() {
-        ValidatorIndex liar = new ValidatorIndex(statements.liar);
+        ValidatorIndex byzantine = new ValidatorIndex(statements.byzantine);
         List<String> certificates = replica.journal.entries().stream()
                 .filter(Entry.Held.class::isInstance)
                 .map(entry -> ((Entry.Held) entry).certificate())
                 .map(held -> held.subject()
-                        + (held.kind() == VoteKind.NOTARIZE && held.signers().contains(liar) ? " by it" : ""))
+                        + (held.kind() == VoteKind.NOTARIZE && held.signers().contains(byzantine) ? " by it" : ""))
                 .sorted()
                 .toList();
         return " " + new TreeSet<>(replica.journal.votes()) + new TreeSet<>(replica.journal.blocks()) + certificates;
@@ -100,10 +100,10 @@ final class DiskLoss {
                 .sorted(Comparator.comparing(Vote::subject))
                 .toList();
         int honest = IntStream.range(0, ExplorerChain.VALIDATORS)
-                .filter(one -> one != replica.validator && one != statements.liar)
+                .filter(one -> one != replica.validator && one != statements.byzantine)
                 .findFirst()
                 .orElseThrow();
-        answer(statements.liar, Round.GENESIS, List.of());
+        answer(statements.byzantine, Round.GENESIS, List.of());
         answer(honest, finalized, held);
     }
 

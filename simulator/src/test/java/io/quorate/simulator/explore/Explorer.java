@@ -82,14 +82,14 @@ final class Explorer {
         this.limits = limits;
         int at = 0;
         for (int validator = 0; validator < ExplorerChain.VALIDATORS; validator++) {
-            if (validator != statements.liar) {
+            if (validator != statements.byzantine) {
                 replicaStates[at] = new ReplicaStates(statements, validator, audited);
                 nextStatements[at] = new PossibleStatements(replicaStates[at]);
                 at++;
             }
         }
         for (int members = 1; members < 1 << HONEST; members++) {
-            if (explorerBounds.isQuorum(withLiar(members))) {
+            if (explorerBounds.isQuorum(withByzantine(members))) {
                 int some = members;
                 quorums.add(IntStream.range(0, HONEST)
                         .filter(one -> (some >> one & 1) == 1)
@@ -99,8 +99,8 @@ final class Explorer {
     }
 
     /** Adds the Byzantine validator, which signs anything, to a set of honest replicas. */
-    private int withLiar(int members) {
-        int signers = 1 << statements.liar;
+    private int withByzantine(int members) {
+        int signers = 1 << statements.byzantine;
         for (int one = 0; one < HONEST; one++) {
             signers |= (members >> one & 1) << replicaStates[one].number();
         }

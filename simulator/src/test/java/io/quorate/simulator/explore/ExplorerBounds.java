@@ -9,7 +9,7 @@ import java.util.List;
  * @param powers the voting powers of the four validators
  * @param views number of views in the first epoch
  * @param viewsAfter number of views in the second epoch, or 0 if the first one does not end
- * @param liarView the view of the first epoch that the Byzantine validator leads. If it is beyond the bounds, the
+ * @param byzantineView the view of the first epoch that the Byzantine validator leads. If it is beyond the bounds, the
  *     validator only votes.
  * @param blocks number of different proposals of the Byzantine leader
  * @param crash how the one crash of a replica may happen
@@ -20,7 +20,7 @@ record ExplorerBounds(
         List<Long> powers,
         int views,
         int viewsAfter,
-        int liarView,
+        int byzantineView,
         int blocks,
         Crash crash,
         Detail detail,
@@ -64,32 +64,32 @@ record ExplorerBounds(
 
     /** Makes every block end the first epoch, and adds the given number of views in a second epoch. */
     ExplorerBounds thenAnotherEpoch(int more) {
-        return new ExplorerBounds(powers, views, more, liarView, blocks, crash, detail, mangled);
+        return new ExplorerBounds(powers, views, more, byzantineView, blocks, crash, detail, mangled);
     }
 
     /**
      * Makes the leader of the given view Byzantine, with one or two proposals. If that is the second view, it may
      * make a third one, whose header and parent view name different blocks.
      */
-    ExplorerBounds liar(int view, int proposals) {
+    ExplorerBounds byzantine(int view, int proposals) {
         return new ExplorerBounds(powers, views, viewsAfter, view, proposals, crash, detail, mangled);
     }
 
     ExplorerBounds crash(Crash newCrash) {
-        return new ExplorerBounds(powers, views, viewsAfter, liarView, blocks, newCrash, detail, mangled);
+        return new ExplorerBounds(powers, views, viewsAfter, byzantineView, blocks, newCrash, detail, mangled);
     }
 
     ExplorerBounds powers(Long... newPowers) {
-        return new ExplorerBounds(List.of(newPowers), views, viewsAfter, liarView, blocks, crash, detail, mangled);
+        return new ExplorerBounds(List.of(newPowers), views, viewsAfter, byzantineView, blocks, crash, detail, mangled);
     }
 
     ExplorerBounds detail(Detail newDetail) {
-        return new ExplorerBounds(powers, views, viewsAfter, liarView, blocks, crash, newDetail, mangled);
+        return new ExplorerBounds(powers, views, viewsAfter, byzantineView, blocks, crash, newDetail, mangled);
     }
 
     /** Lets the Byzantine validator also forward blocks with wrong bodies. */
     ExplorerBounds withMangledBodies() {
-        return new ExplorerBounds(powers, views, viewsAfter, liarView, blocks, crash, detail, true);
+        return new ExplorerBounds(powers, views, viewsAfter, byzantineView, blocks, crash, detail, true);
     }
 
     boolean admits(Round round) {

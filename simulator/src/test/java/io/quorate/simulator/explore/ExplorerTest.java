@@ -34,42 +34,42 @@ class ExplorerTest {
     enum Instance {
         ONE_VIEW(ExplorerBounds.views(1)),
         ONE_VIEW_AND_A_CRASH_AT_ANY_CALL(ExplorerBounds.views(1).crash(AT_ANY_CALL)),
-        ONE_VIEW_VOTE_BY_VOTE(ExplorerBounds.views(1).liar(1, 1).detail(EACH_VOTE)),
+        ONE_VIEW_VOTE_BY_VOTE(ExplorerBounds.views(1).byzantine(1, 1).detail(EACH_VOTE)),
         TWO_VIEWS(ExplorerBounds.views(2).detail(SETTLING)),
         TWO_VIEWS_AND_A_CRASH_OF_ONE_BLOCK(
-                ExplorerBounds.views(2).liar(1, 1).crash(AROUND_A_STEP).detail(SETTLING)),
+                ExplorerBounds.views(2).byzantine(1, 1).crash(AROUND_A_STEP).detail(SETTLING)),
         TWO_VIEWS_AND_A_CRASH(ExplorerBounds.views(2).crash(AROUND_A_STEP).detail(SETTLING)),
-        THREE_VIEWS_OF_ONE_BLOCK(ExplorerBounds.views(3).liar(1, 1).detail(SETTLING)),
-        A_BYZANTINE_SECOND_LEADER(ExplorerBounds.views(2).liar(2, 1)),
+        THREE_VIEWS_OF_ONE_BLOCK(ExplorerBounds.views(3).byzantine(1, 1).detail(SETTLING)),
+        A_BYZANTINE_SECOND_LEADER(ExplorerBounds.views(2).byzantine(2, 1)),
         A_BYZANTINE_SECOND_LEADER_AND_A_CRASH(
-                ExplorerBounds.views(2).liar(2, 1).crash(AROUND_A_STEP).detail(SETTLING)),
-        THE_SECOND_LEADER_PROPOSES_TWICE(ExplorerBounds.views(2).liar(2, 2)),
-        THE_SECOND_LEADER_NAMES_TWO_PARENTS(ExplorerBounds.views(2).liar(2, 3)),
-        UNEQUAL_POWERS(ExplorerBounds.views(2).powers(3L, 1L, 1L, 2L).liar(2, 1)),
+                ExplorerBounds.views(2).byzantine(2, 1).crash(AROUND_A_STEP).detail(SETTLING)),
+        THE_SECOND_LEADER_PROPOSES_TWICE(ExplorerBounds.views(2).byzantine(2, 2)),
+        THE_SECOND_LEADER_NAMES_TWO_PARENTS(ExplorerBounds.views(2).byzantine(2, 3)),
+        UNEQUAL_POWERS(ExplorerBounds.views(2).powers(3L, 1L, 1L, 2L).byzantine(2, 1)),
         UNEQUAL_POWERS_VOTE_BY_VOTE(
-                ExplorerBounds.views(1).powers(3L, 1L, 1L, 2L).liar(2, 1).detail(EACH_VOTE)),
+                ExplorerBounds.views(1).powers(3L, 1L, 1L, 2L).byzantine(2, 1).detail(EACH_VOTE)),
         UNEQUAL_POWERS_AND_A_CRASH(ExplorerBounds.views(2)
                 .powers(3L, 1L, 1L, 2L)
-                .liar(2, 1)
+                .byzantine(2, 1)
                 .crash(AROUND_A_STEP)
                 .detail(SETTLING)),
         THE_LAST_VIEW_OF_AN_EPOCH(ExplorerBounds.views(1).thenAnotherEpoch(1).detail(SETTLING)),
         THE_LAST_BLOCK_TWICE(
-                ExplorerBounds.views(2).thenAnotherEpoch(1).liar(1, 1).detail(SETTLING)),
+                ExplorerBounds.views(2).thenAnotherEpoch(1).byzantine(1, 1).detail(SETTLING)),
         THE_LAST_BLOCK_TWICE_AND_A_CRASH(ExplorerBounds.views(2)
                 .thenAnotherEpoch(1)
-                .liar(1, 1)
+                .byzantine(1, 1)
                 .crash(AROUND_A_STEP)
                 .detail(SETTLING)),
         A_RESTART_IN_THE_NEXT_EPOCH(ExplorerBounds.views(1)
                 .thenAnotherEpoch(2)
-                .liar(1, 1)
+                .byzantine(1, 1)
                 .crash(AROUND_A_STEP)
                 .detail(SETTLING)),
         A_LOST_DISK(ExplorerBounds.views(1).crash(DISK_LOST)),
-        A_LOST_DISK_AND_AN_HONEST_LEADER(ExplorerBounds.views(1).liar(2, 1).crash(DISK_LOST)),
-        A_LOST_DISK_IN_TWO_VIEWS(ExplorerBounds.views(2).liar(3, 1).crash(DISK_LOST)),
-        MANGLED_BODIES(ExplorerBounds.views(2).liar(2, 1).withMangledBodies());
+        A_LOST_DISK_AND_AN_HONEST_LEADER(ExplorerBounds.views(1).byzantine(2, 1).crash(DISK_LOST)),
+        A_LOST_DISK_IN_TWO_VIEWS(ExplorerBounds.views(2).byzantine(3, 1).crash(DISK_LOST)),
+        MANGLED_BODIES(ExplorerBounds.views(2).byzantine(2, 1).withMangledBodies());
 
         @SuppressWarnings("ImmutableEnumChecker") // a record of numbers
         private final ExplorerBounds explorerBounds;
@@ -123,7 +123,7 @@ class ExplorerTest {
     /** docs/consensus.md, What remains possible. */
     @Test
     void aVoteThatNobodyTellsOfMayBeContradicted() {
-        ExplorerBounds untold = ExplorerBounds.views(1).liar(2, 1).crash(DISK_LOST_UNTOLD);
+        ExplorerBounds untold = ExplorerBounds.views(1).byzantine(2, 1).crash(DISK_LOST_UNTOLD);
         Explorer explorer = new Explorer(untold, new Explorer.SearchLimits(50_000, Long.MAX_VALUE), AUDITED);
 
         assertThatThrownBy(() -> explorer.explore(ExplorerTest::print))

@@ -61,7 +61,7 @@ final class LostJournal {
         /** The victim cast fewer votes than the choice needs. */
         NOT_REACHED,
         NO_CONTRADICTION,
-        /** It contradicted a vote that no node had got. Only a stranger could prove that. */
+        /** It contradicted a vote that no node had got. Only an untrusted peer could prove that. */
         CONTRADICTED_UNHEARD,
         /** It contradicted a vote that only the late node had got. */
         CONTRADICTED_LATE,

@@ -27,7 +27,7 @@ final class PossibleInputs {
         this.explorerBounds = statements.explorerBounds;
         this.number = number;
         List<Integer> others = IntStream.range(0, ExplorerChain.VALIDATORS)
-                .filter(one -> one != number && one != statements.liar)
+                .filter(one -> one != number && one != statements.byzantine)
                 .boxed()
                 .toList();
         this.first = others.get(0);
@@ -122,7 +122,7 @@ final class PossibleInputs {
         // A leader's vote for a block it didn't propose to this replica may be the start of an equivocation.
         return of.kind() == VoteKind.NULLIFY
                 || (of.kind() == VoteKind.NOTARIZE
-                        && validator == statements.liar
+                        && validator == statements.byzantine
                         && (replicaState.known() & statements.byzantineStatements()) == 0
                         && (replicaState.votes() & statements.proposedIn(of.round())) == 0);
     }
@@ -132,15 +132,15 @@ final class PossibleInputs {
         long bit = Statements.bit(subject);
         // The replica has already counted its own vote.
         boolean self = (replicaState.votes() & bit) != 0;
-        for (boolean liar : new boolean[] {true, false}) {
+        for (boolean byzantine : new boolean[] {true, false}) {
             // The Byzantine validator signs anything that somebody else signed. Its signature may matter, since it
             // may reveal an equivocation.
-            for (int honest = 0; honest <= BOTH && (liar || statements.mattersWhoSigned(subject)); honest++) {
-                boolean least = isQuorum(self, honest, liar)
-                        && ((honest & FIRST) == 0 || !isQuorum(self, honest & ~FIRST, liar))
-                        && ((honest & SECOND) == 0 || !isQuorum(self, honest & ~SECOND, liar));
+            for (int honest = 0; honest <= BOTH && (byzantine || statements.mattersWhoSigned(subject)); honest++) {
+                boolean least = isQuorum(self, honest, byzantine)
+                        && ((honest & FIRST) == 0 || !isQuorum(self, honest & ~FIRST, byzantine))
+                        && ((honest & SECOND) == 0 || !isQuorum(self, honest & ~SECOND, byzantine));
                 if (least) {
-                    ExplorerInput quorum = new ExplorerInput.Certified(subject, signers(self, honest, liar));
+                    ExplorerInput quorum = new ExplorerInput.Certified(subject, signers(self, honest, byzantine));
                     long firstVotes = (honest & FIRST) == 0 ? 0 : bit;
                     long secondVotes = (honest & SECOND) == 0 ? 0 : bit;
                     add(edges, replicaState, new Transition(quorum, firstVotes, secondVotes, 0, false));
@@ -149,21 +149,21 @@ final class PossibleInputs {
         }
     }
 
-    private boolean isQuorum(boolean self, int honest, boolean liar) {
-        return explorerBounds.isQuorum(signers(self, honest, liar));
+    private boolean isQuorum(boolean self, int honest, boolean byzantine) {
+        return explorerBounds.isQuorum(signers(self, honest, byzantine));
     }
 
-    private int signers(boolean self, int honest, boolean liar) {
+    private int signers(boolean self, int honest, boolean byzantine) {
         return (self ? 1 << number : 0)
                 | ((honest & FIRST) != 0 ? 1 << first : 0)
                 | ((honest & SECOND) != 0 ? 1 << second : 0)
-                | (liar ? 1 << statements.liar : 0);
+                | (byzantine ? 1 << statements.byzantine : 0);
     }
 
     private void offerVote(List<Transition> edges, ReplicaState replicaState, int subject, int validator) {
         ExplorerInput vote = new ExplorerInput.Voted(subject, validator);
         long bit = Statements.bit(subject);
-        if (validator != statements.liar) {
+        if (validator != statements.byzantine) {
             add(
                     edges,
                     replicaState,

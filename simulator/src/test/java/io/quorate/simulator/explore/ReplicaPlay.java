@@ -51,7 +51,7 @@ final class ReplicaPlay {
         this.checker = new Checker(
                 explorerChain.genesis,
                 ExplorerChain.VALIDATORS,
-                validator -> validator != statements.liar,
+                validator -> validator != statements.byzantine,
                 transaction -> true,
                 transaction -> false);
         List<PeerId> peers = IntStream.range(0, ExplorerChain.VALIDATORS)
@@ -143,7 +143,7 @@ final class ReplicaPlay {
         if (died && certified.isSignedBy(number)) {
             // A restarted replica doesn't count its own votes in final views. They arrive again with the others'
             // votes.
-            receive(statements.liar, new Message.VoteMessage(statements.vote(number, certified.subject())));
+            receive(statements.byzantine, new Message.VoteMessage(statements.vote(number, certified.subject())));
         }
         for (int validator = 0; validator < ExplorerChain.VALIDATORS; validator++) {
             if (validator != leader && validator != number && certified.isSignedBy(validator)) {
@@ -200,7 +200,7 @@ final class ReplicaPlay {
         }
         for (Message message : statements.mangled(subject)) {
             int before = explorerReplica.charges();
-            if (receive(statements.liar, message) || explorerReplica.charges() == before) {
+            if (receive(statements.byzantine, message) || explorerReplica.charges() == before) {
                 throw new IllegalStateException("a wrong body was not penalized");
             }
         }

@@ -31,7 +31,7 @@ final class Statements {
 
     final ExplorerChain explorerChain;
     final ExplorerBounds explorerBounds;
-    final int liar;
+    final int byzantine;
     private final List<Subject> subjects = new ArrayList<>();
     private final Map<Subject, Integer> numbers = new TreeMap<>();
     private final Map<Subject, Block> proposed = new TreeMap<>();
@@ -47,16 +47,16 @@ final class Statements {
     Statements(ExplorerChain explorerChain, ExplorerBounds explorerBounds) {
         this.explorerChain = explorerChain;
         this.explorerBounds = explorerBounds;
-        this.liar = explorerChain.leader(explorerBounds.liarView());
+        this.byzantine = explorerChain.leader(explorerBounds.byzantineView());
         blocks.put(explorerChain.root.id(), explorerChain.root);
-        if (explorerBounds.liarView() == 1) {
+        if (explorerBounds.byzantineView() == 1) {
             Block block = first(BlockTime.EPOCH);
             for (int i = 0;
                     i < explorerBounds.blocks();
                     i++, block = first(block.header().time())) {
                 proposeByzantine(block, View.ZERO);
             }
-        } else if (explorerBounds.liarView() <= explorerBounds.views()) {
+        } else if (explorerBounds.byzantineView() <= explorerBounds.views()) {
             proposeByzantine(first(BlockTime.EPOCH), View.ZERO);
             if (explorerBounds.blocks() > 2) {
                 // The header names genesis as parent, but the vote names a view in which another block was proposed.
@@ -72,8 +72,8 @@ final class Statements {
     }
 
     private int proposeByzantine(Block block, View parentView) {
-        Subject notarize = Subject.notarize(Round.of(1, explorerBounds.liarView()), parentView, block.id());
-        int number = propose(block, notarize, liar);
+        Subject notarize = Subject.notarize(Round.of(1, explorerBounds.byzantineView()), parentView, block.id());
+        int number = propose(block, notarize, byzantine);
         byzantineStatements |= bit(number) | bit(number(notarize.as(VoteKind.FINALIZE)));
         return number;
     }
@@ -86,7 +86,7 @@ final class Statements {
             parentProposals.put(
                     proposeByzantine(
                             explorerChain
-                                    .makeOn(parent, parent.header().time(), liar)
+                                    .makeOn(parent, parent.header().time(), byzantine)
                                     .block(),
                             view),
                     first);
@@ -108,8 +108,8 @@ final class Statements {
         BlockTime time = after;
         do {
             time = new BlockTime(time.millis() + 1);
-            made = explorerChain.make(time, liar);
-        } while (explorerBounds.endsAnEpoch() && made.leader(1) == liar);
+            made = explorerChain.make(time, byzantine);
+        } while (explorerBounds.endsAnEpoch() && made.leader(1) == byzantine);
         return made.block();
     }
 
@@ -142,7 +142,9 @@ final class Statements {
         boolean isNew = !proposed.containsKey(subject);
         int number =
                 propose(proposal.block(), subject, proposal.vote().validator().number());
-        if (isNew && subject.round().equals(Round.of(1, 1)) && explorerBounds.liarView() <= explorerBounds.views()) {
+        if (isNew
+                && subject.round().equals(Round.of(1, 1))
+                && explorerBounds.byzantineView() <= explorerBounds.views()) {
             proposeByzantineAfter(number);
         }
         return number;
@@ -244,7 +246,8 @@ final class Statements {
     /** Whether it matters who signed a subject, because the signers may reveal that the leader equivocates. */
     boolean mattersWhoSigned(int number) {
         Subject subject = subjects.get(number);
-        return subject.kind() == VoteKind.NOTARIZE && subject.round().equals(Round.of(1, explorerBounds.liarView()));
+        return subject.kind() == VoteKind.NOTARIZE
+                && subject.round().equals(Round.of(1, explorerBounds.byzantineView()));
     }
 
     /** Whether a subject is the validator's own proposal. */

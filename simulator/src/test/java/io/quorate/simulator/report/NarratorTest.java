@@ -131,7 +131,7 @@ class NarratorTest {
     /** A block over the limits is first found invalid, and then becomes evidence. */
     @Test
     void aProvenOffenceIsNotReportedAsASuspicionToo() {
-        Scenario liar = new Scenario(
+        Scenario byzantine = new Scenario(
                 5,
                 Collections.nCopies(4, 1L),
                 List.of(new ByzantineValidator(1, List.of(BehaviorKind.OVER_LIMIT))),
@@ -140,8 +140,8 @@ class NarratorTest {
                 new ChainSettings(250, 200, 3_000),
                 ClientLoad.DEMO,
                 12);
-        Narrator narrator = new Narrator(liar, 12, roundSummary -> {});
-        RunResult runResult = Simulation.run(liar, narrator);
+        Narrator narrator = new Narrator(byzantine, 12, roundSummary -> {});
+        RunResult runResult = Simulation.run(byzantine, narrator);
         narrator.finish();
 
         assertThat(runResult.accused()).containsExactly(1);

@@ -143,7 +143,7 @@ class TrustedBlockTest {
     @Test
     void forensicsNamesTheHistoryThatContradictsTheTrustedBlock() {
         assertThat(run(1, "forensics --chain dev @honest @alice --trusted " + honest))
-                .contains("alice holds another block")
+                .contains("alice has a different block")
                 .doesNotContain("honest holds another");
         assertThat(run(1, "forensics --chain dev @alice --trusted " + honest)).contains("none of these nodes");
     }

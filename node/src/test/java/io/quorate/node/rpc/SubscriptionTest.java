@@ -77,12 +77,12 @@ class SubscriptionTest {
                 seal(rpc.node);
             }
             for (int height = 2; height < 300; height++) {
-                JsonNode told = socket.notification();
-                assertThat(told.get("subscription")).isEqualTo(answer.at("/result/subscription"));
-                assertThat(told.get("topic").textValue()).isEqualTo("blocks");
-                assertThat(told.get("height").intValue()).isEqualTo(height);
-                assertThat(told.get("index").intValue()).isZero();
-                assertThat(told.at("/event/id").textValue()).hasSize(64);
+                JsonNode received = socket.notification();
+                assertThat(received.get("subscription")).isEqualTo(answer.at("/result/subscription"));
+                assertThat(received.get("topic").textValue()).isEqualTo("blocks");
+                assertThat(received.get("height").intValue()).isEqualTo(height);
+                assertThat(received.get("index").intValue()).isZero();
+                assertThat(received.at("/event/id").textValue()).hasSize(64);
             }
         }
     }
@@ -194,17 +194,17 @@ class SubscriptionTest {
             rpc.result("system.register", "['a']");
             rpc.result("system.quorum.vote", "['a', 'lunch', 'soup', 1]");
             List<String> names = new ArrayList<>();
-            JsonNode told;
+            JsonNode received;
             do {
-                told = socket.notification();
-                names.add(told.at("/event/name").textValue());
+                received = socket.notification();
+                names.add(received.at("/event/name").textValue());
             } while (!names.contains("quorum.decision.made"));
             assertThat(names).contains("quorum.vote.cast");
-            assertThat(told.at("/event/decision").textValue()).isEqualTo("lunch");
-            assertThat(told.at("/event/value").textValue()).isEqualTo("soup");
-            assertThat(told.at("/event/voteCount").intValue()).isEqualTo(1);
-            assertThat(told.at("/event/quorum").intValue()).isEqualTo(1);
-            assertThat(told.get("height").intValue()).isEqualTo(2);
+            assertThat(received.at("/event/decision").textValue()).isEqualTo("lunch");
+            assertThat(received.at("/event/value").textValue()).isEqualTo("soup");
+            assertThat(received.at("/event/voteCount").intValue()).isEqualTo(1);
+            assertThat(received.at("/event/quorum").intValue()).isEqualTo(1);
+            assertThat(received.get("height").intValue()).isEqualTo(2);
         }
     }
 
@@ -229,24 +229,25 @@ class SubscriptionTest {
             String txId = rpc.result("kv.put", "['k','v']").get("txId").textValue();
             seal(rpc.node, event("validator.slashed", "name", "bob", "penalty", "5"));
 
-            Map<String, JsonNode> told = new TreeMap<>();
-            while (told.size() < 3) {
+            Map<String, JsonNode> received = new TreeMap<>();
+            while (received.size() < 3) {
                 JsonNode one = socket.notification();
-                told.put(one.get("subscription").textValue(), one);
+                received.put(one.get("subscription").textValue(), one);
             }
-            assertThat(told.keySet()).containsExactlyInAnyOrder(finality, mine, evidence);
-            assertThat(of(told, mine).at("/event/txId").textValue()).isEqualTo(txId);
-            assertThat(of(told, mine).at("/event/ok").booleanValue()).isTrue();
-            assertThat(of(told, evidence).at("/event/name").textValue()).isEqualTo("validator.slashed");
-            assertThat(of(told, evidence).at("/event/validator").textValue()).isEqualTo("bob");
-            assertThat(of(told, evidence).at("/event/penalty").intValue()).isEqualTo(5);
-            assertThat(of(told, finality).get("height").intValue()).isEqualTo(2);
-            assertThat(of(told, finality).at("/event/signers")).isEqualTo(RpcHarness.parse("[0,2]"));
+            assertThat(received.keySet()).containsExactlyInAnyOrder(finality, mine, evidence);
+            assertThat(of(received, mine).at("/event/txId").textValue()).isEqualTo(txId);
+            assertThat(of(received, mine).at("/event/ok").booleanValue()).isTrue();
+            assertThat(of(received, evidence).at("/event/name").textValue()).isEqualTo("validator.slashed");
+            assertThat(of(received, evidence).at("/event/validator").textValue())
+                    .isEqualTo("bob");
+            assertThat(of(received, evidence).at("/event/penalty").intValue()).isEqualTo(5);
+            assertThat(of(received, finality).get("height").intValue()).isEqualTo(2);
+            assertThat(of(received, finality).at("/event/signers")).isEqualTo(RpcHarness.parse("[0,2]"));
         }
     }
 
-    private static JsonNode of(Map<String, JsonNode> told, String subscription) {
-        return Optional.ofNullable(told.get(subscription)).orElseThrow();
+    private static JsonNode of(Map<String, JsonNode> received, String subscription) {
+        return Optional.ofNullable(received.get(subscription)).orElseThrow();
     }
 
     @Test
@@ -340,9 +341,9 @@ class SubscriptionTest {
                 seal(rpc.node, each);
             }
             for (int i = 0; i < blocks * each.length; i++) {
-                JsonNode told = quick.notification();
-                assertThat(told.get("height").intValue()).isEqualTo(1 + i / each.length);
-                assertThat(told.get("index").intValue()).isEqualTo(i % each.length);
+                JsonNode received = quick.notification();
+                assertThat(received.get("height").intValue()).isEqualTo(1 + i / each.length);
+                assertThat(received.get("index").intValue()).isEqualTo(i % each.length);
             }
             assertThat(quick.call("subscribe", "['blocks']").has("error"))
                     .as("the limit of two is reached")

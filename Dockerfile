@@ -33,8 +33,8 @@ RUN mkdir -p /usr/share/man/man1 \
  && useradd --system --uid 10001 --user-group --home-dir /var/lib/quorate --shell /usr/sbin/nologin quorate \
  && install -d -o quorate -g root -m 770 /var/lib/quorate
 COPY --from=build /opt/quorate /opt/quorate
-# Shows that the image is whole. The first command of a node makes the class archive, while it may write there.
-RUN ln -s /opt/quorate/bin/quorate /usr/local/bin/quorate && quorate --version && quorate node --help >/dev/null
+# Checks that the image is complete, and creates the optional class archives while it may write there.
+RUN ln -s /opt/quorate/bin/quorate /usr/local/bin/quorate && quorate --version && (/opt/quorate/bin/class-archive --node || true)
 ENV QUORATE_BASE_PATH=/var/lib/quorate HOME=/var/lib/quorate
 # Kubernetes can check runAsNonRoot only for a number. OpenShift takes any user, of the group root.
 USER 10001

@@ -45,5 +45,9 @@
     <file>
       <source>${project.basedir}/../config/node.example.toml</source>
     </file>
+    <file>
+      <source>${project.basedir}/../config/jvm.options</source>
+      <outputDirectory>config</outputDirectory>
+    </file>
   </files>
 </assembly>

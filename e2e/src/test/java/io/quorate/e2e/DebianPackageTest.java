@@ -61,8 +61,10 @@ class DebianPackageTest {
         assertThatCommandsUseTheClassArchive();
     }
 
-    /** The first command of a node has made it, as it does when the package is installed. */
-    private void assertThatCommandsUseTheClassArchive() throws Exception {
+    /** Creates it as the installation does. */
+private void assertThatCommandsUseTheClassArchive() throws Exception {
+Programs.Ran created = Programs.run(root, "", List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
+assertThat(created.status()).as(created.toString()).isZero();
         String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
         Programs.Ran ran = Programs.run(
                 root,

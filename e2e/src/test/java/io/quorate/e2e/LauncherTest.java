@@ -19,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the script {@code scripts/quorate} does before it starts Java. A fake Java prints its arguments. */
 class LauncherTest {
-    private static final String PREPARING = "preparing fast starts";
-
     @TempDir
     private Path home = Path.of("");
 
@@ -28,7 +26,7 @@ class LauncherTest {
     void install() throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.copy(Path.of("..", "scripts", "quorate"), bin.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
-        program(bin.resolve("class-archive"), "exit 0");
+        Files.copy(Path.of("..", "config", "jvm.options"), Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
         Files.createFile(home.resolve("cli-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
@@ -46,10 +44,9 @@ class LauncherTest {
         return Programs.run(home, "", List.of("/usr/bin/env", "-u", "QUORATE_JAVA_OPTS", java, quorate, word));
     }
 
-    /** Preparing for fast starts runs a whole network first, which is too slow for these commands. */
     @ParameterizedTest
     @ValueSource(strings = {"--help", "-h", "help", "--version", "-V", "status"})
-    void quickCommandsRunWithoutPreparingForFastStarts(String word) throws Exception {
+    void shortCommandsGetTheOptionsOfAClient(String word) throws Exception {
         Programs.Ran ran = launch(word);
 
         assertThat(ran.err()).isEmpty();
@@ -78,14 +75,31 @@ class LauncherTest {
     }
 
     @Test
-    void aNodeStartsAfterPreparingForFastStarts() throws Exception {
-        Programs.Ran first = launch("--alice");
-        Programs.Ran again = launch("node");
+    void aNodeStartsAtOnceWithTheOptionsInTheFile() throws Exception {
+Files.writeString(home.resolve("config/jvm.options"), "[server]\n# -Dno\n-Dyes\n[client]\n-Dno\n[all]\n-Dall");
 
-        assertThat(first.err()).contains(PREPARING);
-        assertThat(first.out()).contains("-Xmx1g").endsWith("io.quorate.cli.Main --alice\n");
-        assertThat(again.out()).contains("-Xmx1g");
-    }
+Programs.Ran ran = launch("--alice");
+
+assertThat(ran.err()).isEmpty();
+assertThat(ran.out()).startsWith("-Dall -Dyes -cp ").endsWith("io.quorate.cli.Main --alice\n");
+}
+
+@Test
+void aClassArchiveIsUsedUnlessTheJarIsNewer() throws Exception {
+Path archive = Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+assertThat(launch("node").out()).contains("SharedArchiveFile");
+
+Files.setLastModifiedTime(archive, FileTime.from(Instant.EPOCH));
+assertThat(launch("node").out()).doesNotContain("SharedArchiveFile");
+}
+
+@Test
+void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
+Files.copy(Path.of("..", "scripts", "class-archive"), home.resolve("bin/class-archive"), StandardCopyOption.COPY_ATTRIBUTES);
+program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
+
+assertThat(shell("${0%/*}/class-archive").err()).contains("Main key", "-Xshare:dump").doesNotContain("Main devnet", "Main node");
+}
 
     /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
     @Test
@@ -107,30 +121,28 @@ class LauncherTest {
         Files.createFile(source);
         Files.createFile(tree.resolve("pom.xml"));
         Path scripts = Files.createDirectory(tree.resolve("scripts"));
-        for (String script : List.of("quorate", "class-archive")) {
-            Files.copy(
-                    home.resolve("bin").resolve(script), scripts.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
-        }
+Files.copy(home.resolve("bin/quorate"), scripts.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+Files.copy(Path.of("..", "config", "jvm.options"), Files.createDirectory(scripts.resolveSibling("config")).resolve("jvm.options"));
         program(home.resolve("java/bin/javac"), "exit 0");
         program(Files.createDirectory(home.resolve("tools")).resolve("mvn"), maven);
         return source;
     }
 
-    private Programs.Ran launchFromSources() throws IOException, InterruptedException {
+    private Programs.Ran launchFromSources(String word) throws IOException, InterruptedException {
         String path = "PATH=" + home.resolve("tools") + ":" + System.getenv("PATH");
         String java = "JAVA_HOME=" + home.resolve("java");
         return Programs.run(
-                home, "", List.of("/usr/bin/env", path, java, home.resolve("tree/scripts/quorate") + "", "status"));
+                home, "", List.of("/usr/bin/env", path, java, home.resolve("tree/scripts/quorate") + "", word));
     }
 
     @Test
     void theSourcesAreBuiltIfTheJarIsMissingOrOutdated() throws Exception {
         Path source = sources("mkdir -p cli/target/lib && touch cli/target/cli-1.jar && echo \"$@\"");
 
-        Programs.Ran first = launchFromSources();
-        Programs.Ran again = launchFromSources();
+        Programs.Ran first = launchFromSources("status");
+        Programs.Ran again = launchFromSources("status");
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(60)));
-        Programs.Ran edited = launchFromSources();
+        Programs.Ran edited = launchFromSources("status");
 
         assertThat(List.of(first, edited)).allSatisfy(ran -> {
             assertThat(ran.err()).contains("quorate: building");
@@ -145,7 +157,7 @@ class LauncherTest {
     void aFailedBuildIsShownAndNothingRuns() throws Exception {
         sources("echo 'Node.java: a mistake'; exit 1");
 
-        Programs.Ran ran = launchFromSources();
+        Programs.Ran ran = launchFromSources("status");
 
         assertThat(ran.status()).isEqualTo(1);
         assertThat(ran.err()).contains("Node.java: a mistake").contains("quorate: the build failed");
@@ -167,10 +179,10 @@ class LauncherTest {
     }
 
     @Test
-    void aStopWhileFastStartsArePreparedIsASuccess() throws Exception {
-        program(home.resolve("bin/class-archive"), "kill $PPID; exec sleep 600");
+    void aStopDuringTheBuildIsASuccess() throws Exception {
+        sources("kill $PPID; exec sleep 600");
 
-        Programs.Ran ran = launch("node");
+        Programs.Ran ran = launchFromSources("node");
 
         assertThat(ran.status()).isZero();
         assertThat(ran.out()).isEmpty();

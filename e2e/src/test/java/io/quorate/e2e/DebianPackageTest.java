@@ -62,9 +62,12 @@ class DebianPackageTest {
     }
 
     /** Creates it as the installation does. */
-private void assertThatCommandsUseTheClassArchive() throws Exception {
-Programs.Ran created = Programs.run(root, "", List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
-assertThat(created.status()).as(created.toString()).isZero();
+    private void assertThatCommandsUseTheClassArchive() throws Exception {
+        Programs.Ran created = Programs.run(
+                root,
+                "",
+                List.of(root.resolve("usr/share/quorate/bin/class-archive").toString()));
+        assertThat(created.status()).as(created.toString()).isZero();
         String quorate = root.resolve("usr/share/quorate/bin/quorate").toString();
         Programs.Ran ran = Programs.run(
                 root,

@@ -71,9 +71,9 @@ class EscrowExampleTest {
     }
 
     private void growBeyondTheRetainedBlocks() throws Exception {
-        long target = height(alice) + NodeConfig.Storage.LEAST_KEPT + 50;
+        long target = height(alice) + NodeConfig.Storage.MIN_KEPT + 50;
         for (int writes = 0; height(alice) < target; writes++) {
-            assertThat(writes).as("writes").isLessThan(2 * NodeConfig.Storage.LEAST_KEPT);
+            assertThat(writes).as("writes").isLessThan(2 * NodeConfig.Storage.MIN_KEPT);
             alice.client().answer("kv.put", Map.of("key", "filler", "value", "x"));
         }
     }
@@ -81,7 +81,7 @@ class EscrowExampleTest {
     private void pruneAndRestoreDaveFromASnapshot() throws Exception {
         for (Member member : members) {
             assertThat(member.client()
-                            .result("node.prune", Map.of("keep", NodeConfig.Storage.LEAST_KEPT))
+                            .result("node.prune", Map.of("keep", NodeConfig.Storage.MIN_KEPT))
                             .path("removed")
                             .asInt())
                     .isPositive();

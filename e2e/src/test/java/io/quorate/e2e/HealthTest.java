@@ -47,7 +47,7 @@ class HealthTest {
             JsonNode report = get(alice, "/health").json();
             assertThat(report.path("healthy").asBoolean(true)).isFalse();
             assertThat(report.path("reason").asText())
-                    .contains("no block became final for", "bob", "charlie", "not connected: bob, charlie")
+                    .contains("no block finalized for", "bob", "charlie", "not connected: bob, charlie")
                     .doesNotContain("validator 1", "validators [");
             assertThat(get(alice, "/ready").status()).isEqualTo(503);
             assertThat(CommandResult.of(

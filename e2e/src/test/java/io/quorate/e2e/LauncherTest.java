@@ -26,7 +26,9 @@ class LauncherTest {
     void install() throws IOException {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.copy(Path.of("..", "scripts", "quorate"), bin.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
-        Files.copy(Path.of("..", "config", "jvm.options"), Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
+        Files.copy(
+                Path.of("..", "config", "jvm.options"),
+                Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
         Files.createFile(home.resolve("cli-1.jar"));
         Path java = Files.createDirectories(home.resolve("java"));
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.1\"\n");
@@ -76,30 +78,35 @@ class LauncherTest {
 
     @Test
     void aNodeStartsAtOnceWithTheOptionsInTheFile() throws Exception {
-Files.writeString(home.resolve("config/jvm.options"), "[server]\n# -Dno\n-Dyes\n[client]\n-Dno\n[all]\n-Dall");
+        Files.writeString(home.resolve("config/jvm.options"), "[server]\n# -Dno\n-Dyes\n[client]\n-Dno\n[all]\n-Dall");
 
-Programs.Ran ran = launch("--alice");
+        Programs.Ran ran = launch("--alice");
 
-assertThat(ran.err()).isEmpty();
-assertThat(ran.out()).startsWith("-Dall -Dyes -cp ").endsWith("io.quorate.cli.Main --alice\n");
-}
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out()).startsWith("-Dall -Dyes -cp ").endsWith("io.quorate.cli.Main --alice\n");
+    }
 
-@Test
-void aClassArchiveIsUsedUnlessTheJarIsNewer() throws Exception {
-Path archive = Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
-assertThat(launch("node").out()).contains("SharedArchiveFile");
+    @Test
+    void aClassArchiveIsUsedUnlessTheJarIsNewer() throws Exception {
+        Path archive = Files.writeString(home.resolve("classes-17.0.1.jsa"), "classes");
+        assertThat(launch("node").out()).contains("SharedArchiveFile");
 
-Files.setLastModifiedTime(archive, FileTime.from(Instant.EPOCH));
-assertThat(launch("node").out()).doesNotContain("SharedArchiveFile");
-}
+        Files.setLastModifiedTime(archive, FileTime.from(Instant.EPOCH));
+        assertThat(launch("node").out()).doesNotContain("SharedArchiveFile");
+    }
 
-@Test
-void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
-Files.copy(Path.of("..", "scripts", "class-archive"), home.resolve("bin/class-archive"), StandardCopyOption.COPY_ATTRIBUTES);
-program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
+    @Test
+    void theClassArchiveOfThePackageIsCreatedWithoutANode() throws Exception {
+        Files.copy(
+                Path.of("..", "scripts", "class-archive"),
+                home.resolve("bin/class-archive"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        program(home.resolve("java/bin/java"), "echo \"$@\" >&2");
 
-assertThat(shell("${0%/*}/class-archive").err()).contains("Main key", "-Xshare:dump").doesNotContain("Main devnet", "Main node");
-}
+        assertThat(shell("${0%/*}/class-archive").err())
+                .contains("Main key", "-Xshare:dump")
+                .doesNotContain("Main devnet", "Main node");
+    }
 
     /** The optimizing compiler needs too much CPU time at first for validators that share a machine. */
     @Test
@@ -121,8 +128,10 @@ assertThat(shell("${0%/*}/class-archive").err()).contains("Main key", "-Xshare:d
         Files.createFile(source);
         Files.createFile(tree.resolve("pom.xml"));
         Path scripts = Files.createDirectory(tree.resolve("scripts"));
-Files.copy(home.resolve("bin/quorate"), scripts.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
-Files.copy(Path.of("..", "config", "jvm.options"), Files.createDirectory(scripts.resolveSibling("config")).resolve("jvm.options"));
+        Files.copy(home.resolve("bin/quorate"), scripts.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+                Path.of("..", "config", "jvm.options"),
+                Files.createDirectory(scripts.resolveSibling("config")).resolve("jvm.options"));
         program(home.resolve("java/bin/javac"), "exit 0");
         program(Files.createDirectory(home.resolve("tools")).resolve("mvn"), maven);
         return source;

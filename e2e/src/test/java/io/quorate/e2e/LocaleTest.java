@@ -35,8 +35,10 @@ class LocaleTest {
         Path bin = Files.createDirectories(directory.resolve("installed/bin"));
         Path launcher = Files.copy(
                 Path.of("..", "scripts", "quorate"), bin.resolve("quorate"), StandardCopyOption.COPY_ATTRIBUTES);
-Files.copy(Path.of("..", "config", "jvm.options"), Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
-Manifest manifest = new Manifest();
+        Files.copy(
+                Path.of("..", "config", "jvm.options"),
+                Files.createDirectory(bin.resolveSibling("config")).resolve("jvm.options"));
+        Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes()
                 .put(

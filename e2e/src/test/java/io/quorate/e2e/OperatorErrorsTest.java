@@ -147,7 +147,7 @@ class OperatorErrorsTest {
 
         Failure failure = failWith(newBasePath(), option, String.valueOf(taken));
 
-        assertThat(failure.line()).contains("port " + taken + " is taken").contains("choose another with " + option);
+        assertThat(failure.line()).contains("port " + taken + " is in use").contains("choose another with " + option);
         assertThat(failure.status()).isEqualTo(FAILED);
     }
 
@@ -243,7 +243,7 @@ class OperatorErrorsTest {
 
         Failure failure = failAsProcess("--bootnodes", wrong);
 
-        for (String line : List.of(failure.line(), line(failure.out(), "no connection with"))) {
+        for (String line : List.of(failure.line(), line(failure.out(), "failed connection with"))) {
             assertThat(line)
                     .contains(wrong)
                     .contains("expected peer " + peerId(CHARLIE))
@@ -263,7 +263,7 @@ class OperatorErrorsTest {
                 () -> testNetwork.process(alice).out().contains("these are different chains"));
         List<String> lines = List.of(
                 failure.line(),
-                line(failure.out(), "no connection with"),
+                line(failure.out(), "failed connection with"),
                 line(testNetwork.process(alice).out(), "these are different chains"));
         assertThat(lines)
                 .allSatisfy(line -> assertThat(line)

@@ -60,7 +60,7 @@ class ReloadTest {
 
             write("log = [\"info\", \"consensus=debug\"]\nreserved-nodes = [\"" + bob.address() + "\"]\n");
             hangUp(process);
-            awaitLine(process, "read the settings again: log level info and {consensus=debug}, 1 reserved nodes");
+            awaitLine(process, "reloaded the settings: log level info and {consensus=debug}, 1 reserved nodes");
             assertThat(process.out()).doesNotContain("DEBUG");
             testNetwork.start(bob);
             awaitLine(process, "DEBUG consensus");
@@ -68,11 +68,11 @@ class ReloadTest {
 
             for (String wrong :
                     List.of("log = [\"loud\"]\n", "no-such-key = 1\n", "log = [", "reserved-nodes = [\"x\"]\n")) {
-                long before = lines(process, "the settings stay as they are");
+                long before = lines(process, "reload failed, settings unchanged");
                 write(wrong);
                 hangUp(process);
                 Await.until("a word about " + wrong, process::toString, () -> {
-                    return lines(process, "the settings stay as they are") == before + 1;
+                    return lines(process, "reload failed, settings unchanged") == before + 1;
                 });
             }
             Files.delete(config);
@@ -82,7 +82,7 @@ class ReloadTest {
 
             write("log = [\"info\"]\n");
             hangUp(process);
-            awaitLine(process, "read the settings again: log level info, 0 reserved nodes");
+            awaitLine(process, "reloaded the settings: log level info, 0 reserved nodes");
             assertThat(isBannedOnRequest(alice, bob)).as("reserved no longer").isTrue();
             assertThat(process.err()).isEmpty();
         }

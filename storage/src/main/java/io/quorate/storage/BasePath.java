@@ -91,14 +91,15 @@ public final class BasePath implements AutoCloseable {
     }
 
     /**
-     * Opens a base path, which may be another party's, for reading. Needs no write access, and keeps a node from starting there.
+     * Opens a base path, which may be another party's, for reading. Needs no write access, and keeps a node from
+     * starting there.
      *
-     * @throws StorageException if it is no base path, a node uses it, or its format is unknown
+     * @throws StorageException if it is not a base path, a node uses it, or its format is unknown
      */
     public static BasePath openReadOnly(Path path) {
         Path root = path.toAbsolutePath().normalize();
         if (!isIn(root)) {
-            throw new StorageException(root + " is no base path of a node: check the directory");
+            throw new StorageException(root + " is not a node's base path: check the directory");
         }
         return new BasePath(root, BasePathLock.shared(root), true).closedOnFailure(base -> {
             checkFormat(root);
@@ -194,7 +195,7 @@ public final class BasePath implements AutoCloseable {
                     "base path: " + e.getFile() + " is a file, not a directory: choose another --base-path", e);
         } catch (IOException e) {
             throw new StorageException(
-                    "cannot make directory " + directory + " (" + reason(e)
+                    "cannot create directory " + directory + " (" + reason(e)
                             + "): choose a --base-path you can write to",
                     e);
         }
@@ -272,7 +273,7 @@ public final class BasePath implements AutoCloseable {
         }
     }
 
-    /** Why a file cannot be used, and what to do, for the end of a message. */
+    /** The cause and the remedy of a file error, for the end of a message. */
     public static String advised(@Nullable String reason) {
         boolean denied = String.valueOf(reason).toLowerCase(Locale.ROOT).contains("permission denied");
         return " (" + reason + "): "

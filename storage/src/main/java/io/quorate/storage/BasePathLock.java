@@ -25,7 +25,7 @@ public final class BasePathLock implements AutoCloseable {
         this.file = file;
     }
 
-    /** Creates the file if it is missing, and notes this process's id in it unless it is a hard link. */
+    /** Creates the file if it is missing, and records this process's id in it unless it is a hard link. */
     public static BasePathLock exclusive(Path root) {
         Path path = root.resolve(NAME);
         if (Files.isSymbolicLink(path)) {
@@ -96,7 +96,7 @@ public final class BasePathLock implements AutoCloseable {
         return file.tryLock(0, Long.MAX_VALUE, shared) != null;
     }
 
-    /** Readers leave no id, so the one in the file may be that of a process that has ended. */
+    /** Readers do not record their pid, so the one in the file may be stale. */
     private String holder() throws IOException {
         if (tryLock(true)) {
             return "a reader, such as quorate inspect";

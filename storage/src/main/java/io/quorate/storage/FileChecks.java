@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the files of a base path that are unsafe to use: see operations.md, Links and read-only access. They are looked for in
- * advance, since RocksDB follows every link.
+ * Finds the files of a base path that are unsafe to use: see operations.md, Links and read-only access. They are
+ * checked in advance, since RocksDB follows every link.
  */
 final class FileChecks {
-    /** What is written at the top of a base path. The operator's own files may lie beside these. */
+    /** The files written at the top level of a base path, which may also contain the operator's own files. */
     private static final List<String> WRITTEN =
             List.of("lock", "format.new", BasePath.JOURNAL_MARKER + ".new", BasePath.SEAL + ".new");
 

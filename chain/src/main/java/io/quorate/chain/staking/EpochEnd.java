@@ -34,10 +34,10 @@ public final class EpochEnd {
     public static final String EPOCH_ENDED = "epoch.ended";
 
     /** A validator is in the next set and was not in this one: {@code account}, {@code name}, {@code power}, ... */
-    static final String JOINED = "validator.joined";
+    public static final String JOINED = "validator.joined";
 
     /** A validator of this set is not in the next: {@code account}, {@code name}, {@code power}, {@code reason}. */
-    static final String LEFT = "validator.left";
+    public static final String LEFT = "validator.left";
 
     /** A validator's power follows its stake: {@code account}, {@code name}, {@code power}. */
     static final String CHANGED = "validator.changed";

@@ -52,7 +52,7 @@ final class DiskCheck {
             }
             TrustedOption.note(trusted, terminal);
             return true;
-        } catch (StoreCheck.WrongException e) {
+        } catch (StoreCheck.InconsistencyException e) {
             terminal.show("INVALID: " + e.getMessage());
             terminal.print("to replace " + path.resolve("db") + ": " + DatabaseDamage.REPLACE);
             return false;

@@ -245,7 +245,7 @@ class ForensicsCommandTest {
             CommandResult commandResult = CommandResult.of("forensics", "--chain", "local", none.toString());
             assertThat(commandResult.status()).isEqualTo(1);
             assertThat(commandResult.err())
-                    .contains(none + " is no base path of a node")
+                    .contains(none + " is not a node's base path")
                     .hasLineCount(1);
         }
         assertThat(directory).isEmptyDirectory();

@@ -66,7 +66,7 @@ class TestnetTest {
             assertThat(config.genesis().chain()).isEqualTo(genesis.chain());
             assertThat(config.identity().validator()).isTrue();
             assertThat(config.identity().name()).isEqualTo(member.name());
-            assertThat(keys.validator().shown().orElseThrow().publicKey()).isEqualTo(member.consensusKey());
+            assertThat(keys.validator().active().orElseThrow().publicKey()).isEqualTo(member.consensusKey());
             assertThat(keys.keystore()
                             .load(KeyPurpose.ACCOUNT.id(), keys.passphrase())
                             .orElseThrow()

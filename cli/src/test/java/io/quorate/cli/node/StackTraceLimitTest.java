@@ -29,7 +29,7 @@ class StackTraceLimitTest {
 
         assertThat(passedOfAHundred(0, "peer {} failed", bug)).isEqualTo(StackTraceLimit.MAX_PER_MINUTE);
         assertThat(passedOfAHundred(59, "peer {} failed", bug)).isZero();
-        assertThat(passedOfAHundred(59, "the node stops: {}", bug)).isEqualTo(StackTraceLimit.MAX_PER_MINUTE);
+        assertThat(passedOfAHundred(59, "stopping the node: {}", bug)).isEqualTo(StackTraceLimit.MAX_PER_MINUTE);
         assertThat(passedOfAHundred(59, "peer {} failed: {}", "no stack trace")).isEqualTo(100);
         assertThat(passedOfAHundred(60, "peer {} failed", bug)).isEqualTo(StackTraceLimit.MAX_PER_MINUTE);
     }

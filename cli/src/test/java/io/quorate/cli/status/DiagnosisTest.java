@@ -181,7 +181,7 @@ class DiagnosisTest {
     void withoutAQuorumTheMissingValidatorsAndPowerAreNamed() {
         health.put("healthy", false)
                 .put("finalizing", false)
-                .put("reason", "no block became final for 42 s at height 812");
+                .put("reason", "no block finalized for 42 s at height 812");
         health.put("peers", 1);
         lose("bob", 200);
         lose("charlie", 100);
@@ -190,7 +190,7 @@ class DiagnosisTest {
         assertThat(diagnosis().lines())
                 .startsWith(
                         "Finality has stalled on this node.",
-                        "reason      no block became final for 42 s at height 812",
+                        "reason      no block finalized for 42 s at height 812",
                         "power       100 of 300 connected, quorum 200",
                         "missing     bob, charlie")
                 .endsWith(

@@ -143,7 +143,7 @@ class RestartCommandTest {
 
         assertThat(fail("restart apply --old-chain @old.json --in @last --chain @" + field + ".json --base-path @"
                         + field))
-                .contains("another state or other rules");
+                .contains("does not match the state or the rules");
         assertThat(directory.resolve(field).resolve("db")).doesNotExist();
     }
 

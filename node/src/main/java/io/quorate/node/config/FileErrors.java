@@ -20,7 +20,7 @@ public final class FileErrors {
     }
 
     /**
-     * Works on files.
+     * Runs a file operation.
      *
      * @param failure what to tell the operator if the work fails, such as "cannot read FILE"; the reason is added
      * @throws OperatorException if the work fails
@@ -69,7 +69,7 @@ public final class FileErrors {
             return "it exists already";
         }
         if (failure instanceof CharacterCodingException) {
-            return "it is no text in UTF-8";
+            return "it is not valid UTF-8";
         }
         if (failure instanceof FileSystemException system) {
             return Optional.ofNullable(system.getReason())

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * The complete configuration of a node. The values are checked against each other, but files may be missing and ports
- * taken.
+ * in use.
  *
  * @param genesis the chain
  * @param modules the jars of its modules
@@ -56,7 +56,7 @@ public record NodeConfig(
      *
      * @param basePath created if missing
      * @param temporary whether the directory is deleted when the node stops
-     * @param kept number of the newest blocks that are kept, at least {@link #LEAST_KEPT}; empty if all are
+     * @param kept number of the newest blocks that are kept, at least {@link #MIN_KEPT}; empty if all are
      * @param snapshotInterval number of heights between two snapshots
      * @param sync how a store without blocks is filled
      * @param discardHistory whether even an archive node may replace its blocks by a snapshot
@@ -71,9 +71,9 @@ public record NodeConfig(
             boolean discardHistory,
             Optional<Pin> trusted) {
         /** Peers that catch up, receipts and subscriptions need recent blocks. */
-        public static final int LEAST_KEPT = 1_000;
+        public static final int MIN_KEPT = 1_000;
 
-        /** Whether the node gives up its blocks for a snapshot when it is left behind. */
+        /** Whether the node replaces its blocks with a snapshot when it is left behind. */
         public SyncConfig.History history() {
             if (kept.isPresent() || discardHistory) {
                 return SyncConfig.History.DISCARD;
@@ -99,7 +99,7 @@ public record NodeConfig(
      * Settings of the peer-to-peer network.
      *
      * @param listen port 0 picks a free port
-     * @param announced multiaddresses that other nodes are told of; empty for the node's own
+     * @param announced multiaddresses advertised to peers; empty for the node's own
      * @param bootnodes multiaddresses, each with its peer id
      * @param reserved multiaddresses of peers that stay connected, each with its peer id
      * @param reservedOnly whether to connect to reserved peers only
@@ -186,12 +186,12 @@ public record NodeConfig(
                 settings.get(Setting.RESERVED_ONLY),
                 settings.get(Setting.MDNS));
         if (network.reservedOnly() && network.reserved().isEmpty()) {
-            problems.add(settings.origin(Setting.RESERVED_ONLY) + ": without reserved nodes this node would be alone:"
-                    + " name them with --reserved-nodes");
+            problems.add(settings.origin(Setting.RESERVED_ONLY)
+                    + ": without reserved nodes this node would have no peers: list them with --reserved-nodes");
         }
         if (network.reservedOnly() && network.mdns()) {
-            problems.add(settings.origin(Setting.MDNS) + ": with --reserved-only this node connects with no peers that"
-                    + " it finds: leave one of them out");
+            problems.add(settings.origin(Setting.MDNS)
+                    + ": with --reserved-only this node ignores discovered peers: remove one of the two options");
         }
         Voting voting = new Voting(
                 // consensus.md, Persist before send: the default is on, except for development chains
@@ -345,7 +345,7 @@ public record NodeConfig(
         return dataHome(environment).resolve(genesis.name());
     }
 
-    /** The directory for data of the operator's own: {@code ~/.local/share/quorate}, if the environment names no other. */
+    /** The user's data directory: {@code ~/.local/share/quorate}, unless the environment overrides it. */
     public static Path dataHome(Map<String, String> environment) {
         return Optional.ofNullable(environment.get("XDG_DATA_HOME"))
                 .filter(text -> !text.isEmpty())

@@ -66,7 +66,7 @@ public record NodeKeys(
         if (config.identity().validator()) {
             KeyEntry key = load(keystore, KeyPurpose.VALIDATOR, passphrase)
                     .orElseThrow(() -> OperatorException.failure("there is no validator key in " + directory(basePath)
-                            + ": make one with quorate key generate --purpose validator"
+                            + ": create one with quorate key generate --purpose validator"
                             + schemeOption(config.genesis()) + " --base-path " + basePath));
 
             if (!votes.members().contains(key.scheme())) {
@@ -74,7 +74,7 @@ public record NodeKeys(
                         "the validator key is of scheme " + key.scheme().id() + ", but chain "
                                 + config.genesis().name() + " votes with "
                                 + config.genesis().scheme()
-                                + ": make one of that scheme");
+                                + ": generate a key of that scheme");
             }
             validator = ValidatorKeyring.open(keystore, passphrase, key, votes);
         }
@@ -84,7 +84,7 @@ public record NodeKeys(
         if (account.scheme() != SignatureSchemes.ed25519() && !votes.members().contains(account.scheme())) {
             throw OperatorException.failure(
                     "the account key is of scheme " + account.scheme().id() + ", which chain "
-                            + config.genesis().name() + " does not accept: make one of "
+                            + config.genesis().name() + " does not accept: generate a key of "
                             + votes.newest().id());
         }
         if (config.identity().validator()
@@ -114,7 +114,7 @@ public record NodeKeys(
         } catch (KeystoreException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw OperatorException.failure(
-                        "cannot make directory " + directory(basePath) + " (" + FileErrors.reason(cause)
+                        "cannot create directory " + directory(basePath) + " (" + FileErrors.reason(cause)
                                 + "): choose a --base-path you can write to",
                         e);
             }

@@ -27,10 +27,10 @@ public final class OperatorException extends RuntimeException {
     }
 
     /**
-     * Makes a value of what the operator gave.
+     * Parses the operator's input.
      *
-     * @param given what an IllegalArgumentException is about, such as "--name x: "; its message follows
-     * @throws OperatorException with exit status 2, if the value cannot be made
+     * @param given the prefix for the message of an IllegalArgumentException, such as "--name x: "
+     * @throws OperatorException with exit status 2, if the input is invalid
      */
     public static <T> T check(String given, Supplier<T> value) {
         try {

@@ -37,13 +37,12 @@ public record Setting<T>(
             "alice|...|ferdie",
             SettingTypes.DEVELOPMENT_KEY,
             "Public development keys for node and validator; on the command line, --alice and so on.");
-    static final Setting<Boolean> VALIDATOR =
-            flag("validator", "Vote with the validator key, instead of following only.");
+    static final Setting<Boolean> VALIDATOR = flag("validator", "Run as a validator instead of a full node.");
     static final Setting<String> NAME =
-            of("name", "NAME", SettingTypes.TEXT, "What people call this node, in logs and to peers.");
+            of("name", "NAME", SettingTypes.TEXT, "The node's display name, in logs and to peers.");
     static final Setting<Path> BASE_PATH =
-            of("base-path", "DIR", SettingTypes.PATH, "Where everything is kept: keys, blocks, state, signed votes.");
-    static final Setting<Boolean> TMP = flag("tmp", "Use a temporary base path, deleted at the end.");
+            of("base-path", "DIR", SettingTypes.PATH, "The data directory: keys, blocks, state and signing journal.");
+    static final Setting<Boolean> TMP = flag("tmp", "Use a temporary base path, deleted on exit.");
     static final Setting<Optional<Integer>> PRUNING = of(
             "pruning",
             "archive|N",
@@ -55,7 +54,7 @@ public record Setting<T>(
             "blocks|snapshot",
             SettingTypes.SYNC,
             "blocks",
-            "How a new node begins: it executes all blocks, or starts from a snapshot of its peers.");
+            "How a new node syncs: by executing all blocks, or from a snapshot served by its peers.");
     static final Setting<Pin> TRUSTED = of(
             "trusted",
             "HEIGHT:ID",
@@ -68,31 +67,30 @@ public record Setting<T>(
             "N",
             SettingTypes.COUNT,
             "1000",
-            "Make a snapshot every N heights, but at most one a minute.");
+            "Create a snapshot every N blocks, but at most one a minute.");
     static final Setting<Path> PASSPHRASE_FILE = of(
             "passphrase-file",
             "FILE",
             SettingTypes.PATH,
-            "Holds the keystore's passphrase in its first line; or set QUORATE_PASSPHRASE.");
+            "File with the keystore's passphrase in its first line; or set QUORATE_PASSPHRASE.");
     static final Setting<InetAddress> LISTEN_ADDR =
-            of("listen-addr", "IP", SettingTypes.ADDRESS, "0.0.0.0", "The address that peers connect to.");
+            of("listen-addr", "IP", SettingTypes.ADDRESS, "0.0.0.0", "The listen address for peer connections.");
     static final Setting<Integer> PORT =
-            of("port", "PORT", SettingTypes.PORT, "30333", "The port that peers connect to.");
+            of("port", "PORT", SettingTypes.PORT, "30333", "The listen port for peer connections.");
     static final Setting<List<String>> PUBLIC_ADDR = list(
             "public-addr",
             "ADDR[,ADDR...]",
-            "What other machines reach this node at, like /dns4/node.example.org/tcp/30333. Default: its own"
-                    + " addresses.");
+            "The address advertised to peers, such as /dns4/node.example.org/tcp/30333. Default: its own "
+                    + "addresses.");
     static final Setting<List<String>> MODULE =
             list("module", "FILE.jar", "The jar of a module that the chain's genesis names. May be repeated.");
-    static final Setting<List<String>> BOOTNODES =
-            list("bootnodes", "ADDR[,ADDR...]", "The first peers, each like /ip4/127.0.0.1/tcp/30333/p2p/PEER_ID.");
+    static final Setting<List<String>> BOOTNODES = list(
+            "bootnodes", "ADDR[,ADDR...]", "Peers to bootstrap from, such as /ip4/127.0.0.1/tcp/30333/p2p/PEER_ID.");
     static final Setting<Boolean> MDNS =
             flag("mdns", "Find this chain's other nodes on the local network, by multicast DNS.");
     static final Setting<List<String>> RESERVED_NODES =
             list("reserved-nodes", "ADDR[,ADDR...]", "Peers that are always connected and never banned.");
-    static final Setting<Boolean> RESERVED_ONLY =
-            flag("reserved-only", "Connect with reserved nodes and with nobody else.");
+    static final Setting<Boolean> RESERVED_ONLY = flag("reserved-only", "Connect only to reserved nodes.");
     static final Setting<Integer> HALT_HEIGHT = of(
             "halt-height",
             "N",
@@ -102,44 +100,46 @@ public record Setting<T>(
             "doppelganger-check",
             "",
             SettingTypes.FLAG,
-            "Listen before voting for another node with this validator key. Default: on, but on development chains.");
+            "Before voting, check whether another node uses this validator key. Default: on, except on "
+                    + "development chains.");
     static final Setting<Integer> RPC_PORT =
             of("rpc-port", "PORT", SettingTypes.PORT, "9944", "The port of JSON-RPC and /health.");
     static final Setting<Boolean> RPC_EXTERNAL =
-            flag("rpc-external", "Serve RPC on all addresses, not on this machine's loopback only.");
+            flag("rpc-external", "Serve RPC on all interfaces, not only on loopback.");
     static final Setting<NodeConfig.RpcMethods> RPC_METHODS = of(
             "rpc-methods",
             "safe|unsafe",
             SettingTypes.RPC_METHODS,
             "safe",
-            "Whether callers on other machines may use methods that act with this node's keys or change it.");
+            "Whether remote callers may use methods that sign with this node's keys or administer it.");
     static final Setting<Path> RPC_TOKEN_FILE = of(
             "rpc-token-file",
             "FILE",
             SettingTypes.PATH,
-            "Demand this file's first line of RPC callers, as a bearer token; made with a new one if it is not there.");
-    static final Setting<List<String>> RPC_HOSTS = list(
-            "rpc-hosts", "NAME[,NAME...]", "Names that RPC is called under, besides those of this machine's loopback.");
+            "Require this file's first line as a bearer token for RPC. A missing file is created with a "
+                    + "random token.");
+    static final Setting<List<String>> RPC_HOSTS =
+            list("rpc-hosts", "NAME[,NAME...]", "Host names allowed in RPC requests, besides those of loopback.");
     static final Setting<List<String>> RPC_ORIGINS =
-            list("rpc-origins", "ORIGIN[,ORIGIN...]", "Web pages that may call, such as https://example.org.");
+            list("rpc-origins", "ORIGIN[,ORIGIN...]", "Allowed CORS origins, such as https://example.org.");
     static final Setting<Integer> RPC_CONNECTIONS =
-            of("rpc-connections", "N", SettingTypes.COUNT, "1000", "RPC connections taken at a time.");
+            of("rpc-connections", "N", SettingTypes.COUNT, "1000", "Maximum number of concurrent RPC connections.");
     static final Setting<Integer> PROMETHEUS_PORT =
             of("prometheus-port", "PORT", SettingTypes.PORT, "9615", "The port of /metrics.");
     static final Setting<Boolean> PROMETHEUS_EXTERNAL =
-            flag("prometheus-external", "Serve metrics on all addresses, not on this machine's loopback only.");
+            flag("prometheus-external", "Serve metrics on all interfaces, not only on loopback.");
     static final Setting<Integer> VOTES_PER_MINUTE = of(
             "votes-per-minute",
             "N",
             SettingTypes.COUNT,
             "50",
-            "The votes that one instance may cast through this node's RPC in a minute.");
+            "Rate limit for each instance's votes through this node's RPC, per minute.");
     static final Setting<List<String>> LOG = list(
             "log",
             "LEVEL|TARGET=LEVEL",
-            "Log level (error, warn, info, debug, trace, off) of all or of one package, such as p2p=debug.");
+            "Log level (error, warn, info, debug, trace, off), globally or for one package, such as " + "p2p=debug.");
     static final Setting<LogConfig.Format> LOG_FORMAT =
-            of("log-format", "text|json", SettingTypes.LOG_FORMAT, "text", "Log lines for people or for programs.");
+            of("log-format", "text|json", SettingTypes.LOG_FORMAT, "text", "The log format: plain text or JSON lines.");
 
     private static <T> Setting<T> of(
             String name, String placeholder, SettingTypes.ValueType<T> type, Optional<String> byDefault, String help) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The types of the settings' values. */
 final class SettingTypes {
-    private static final int MOST = 1_000_000_000;
+    private static final int MAX_COUNT = 1_000_000_000;
     private static final String ARCHIVE = "archive";
 
     static final ValueType<String> TEXT = new ValueType<>(SettingTypes::text, SettingTypes::quoted);
@@ -25,7 +25,7 @@ final class SettingTypes {
     static final ValueType<Integer> PORT =
             new ValueType<>(text -> number(text, 0, 65_535, "not a port"), String::valueOf);
     static final ValueType<Integer> COUNT =
-            new ValueType<>(text -> number(text, 1, MOST, "not a whole number"), String::valueOf);
+            new ValueType<>(text -> number(text, 1, MAX_COUNT, "not a whole number"), String::valueOf);
     static final ValueType<Boolean> FLAG = new ValueType<>(SettingTypes::flag, String::valueOf);
     static final ValueType<InetAddress> ADDRESS =
             new ValueType<>(SettingTypes::address, address -> quoted(address.getHostAddress()));
@@ -56,7 +56,7 @@ final class SettingTypes {
      */
     record ValueType<T>(Function<String, T> reader, Function<T, String> writer) {}
 
-    /** Two words, of which one is given. */
+    /** A choice between two keywords. */
     private static <E extends Enum<E>> ValueType<E> either(E first, E second) {
         return new ValueType<>(
                 text -> Stream.of(first, second)
@@ -86,9 +86,9 @@ final class SettingTypes {
         }
     }
 
-    private static int number(String text, int least, int most, String what) {
-        if (!DIGITS.matcher(text).matches() || Long.parseLong(text) < least || Long.parseLong(text) > most) {
-            throw new IllegalArgumentException("is " + what + ": give a number from " + least + " to " + most);
+    private static int number(String text, int min, int most, String what) {
+        if (!DIGITS.matcher(text).matches() || Long.parseLong(text) < min || Long.parseLong(text) > most) {
+            throw new IllegalArgumentException("is " + what + ": give a number from " + min + " to " + most);
         }
         return Integer.parseInt(text);
     }
@@ -97,8 +97,8 @@ final class SettingTypes {
         if (text.equals(ARCHIVE)) {
             return Optional.empty();
         }
-        int least = NodeConfig.Storage.LEAST_KEPT;
-        return Optional.of(number(text, least, MOST, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
+        int min = NodeConfig.Storage.MIN_KEPT;
+        return Optional.of(number(text, min, MAX_COUNT, "neither \"" + ARCHIVE + "\" nor a number of blocks"));
     }
 
     private static Pin pin(String text) {
@@ -133,7 +133,7 @@ final class SettingTypes {
         if (DevelopmentKeys.byName(text).isEmpty()) {
             List<String> names =
                     Stream.of(DevelopmentKeys.values()).map(DevelopmentKeys::id).toList();
-            throw new IllegalArgumentException("is no development key; " + Nearest.hint(text, names));
+            throw new IllegalArgumentException("is not a development key; " + Nearest.hint(text, names));
         }
         return text;
     }

@@ -82,8 +82,7 @@ public final class Settings {
                         settingsLayer.entries().get(Setting.TMP.name()))
                 .filter(entry -> entry.text().equals("true") || entry.text().equals("1"));
         if (path.isPresent() && tmp.isPresent()) {
-            problems.add(
-                    path.get().origin() + " and " + tmp.get().origin() + " contradict each other: give one of them");
+            problems.add(path.get().origin() + " and " + tmp.get().origin() + " are mutually exclusive: use only one");
         } else if (path.isPresent()) {
             below.put(
                     Setting.TMP.name(),

@@ -87,13 +87,13 @@ record SettingsLayer(Map<String, Entry> entries, List<String> problems) {
         } catch (NoSuchFileException e) {
             throw OperatorException.usage("there is no configuration file " + file + ": check --config");
         } catch (JsonProcessingException e) {
-            throw OperatorException.usage("configuration file " + file + " is not good TOML: " + Syntax.problem(e));
+            throw OperatorException.usage("configuration file " + file + " is not valid TOML: " + Syntax.problem(e));
         } catch (IOException e) {
             throw OperatorException.usage("cannot read configuration file " + file + ": " + FileErrors.reason(e));
         }
     }
 
-    /** The settings in environment variables. An empty variable is like none, since compose files make such ones. */
+    /** The settings in environment variables. An empty variable counts as unset, since Compose files produce them. */
     static SettingsLayer environment(Map<String, String> environment) {
         Map<String, Entry> entries = new TreeMap<>();
         List<String> problems = new ArrayList<>();

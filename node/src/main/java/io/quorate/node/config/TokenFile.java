@@ -19,7 +19,8 @@ public final class TokenFile {
     /**
      * Reads the token.
      *
-     * @throws OperatorException if the file cannot be read, other users can read it too, or its first line is no token
+     * @throws OperatorException if the file cannot be read, other users can read it too, or its first line is not a
+     *     token
      */
     public static String read(Path file) {
         byte[] content = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
@@ -59,7 +60,7 @@ public final class TokenFile {
     }
 
     private static void write(Path file, String token) {
-        FileErrors.explain("cannot make token file " + file, () -> {
+        FileErrors.explain("cannot create token file " + file, () -> {
             PrivateFile.createDirectories(
                     Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file));
             return PrivateFile.write(file, (token + "\n").getBytes(StandardCharsets.US_ASCII));

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The validator's keys in the keystore: {@code validator} votes, and {@code validator-next} waits for the epoch whose set
- * names it. Then it takes the place of {@code validator}, which is kept as {@code validator-old} until the next rotation.
+ * The validator's keys in the keystore: {@code validator} votes, and {@code validator-next} waits for the epoch whose
+ * set names it. Then it replaces {@code validator}, which is kept as {@code validator-old} until the next rotation.
  * Thread-safe. See validators.md, Keys.
  */
 public final class ValidatorKeyring implements VotingKeys {
@@ -28,8 +28,8 @@ public final class ValidatorKeyring implements VotingKeys {
     private final Optional<Passphrase> passphrase;
     private final SignatureScheme successor;
     private volatile List<Signer> held;
-    /** The key that the node shows to its peers. */
-    private volatile Optional<Signer> shown;
+    /** The key that the node proves to its peers. */
+    private volatile Optional<Signer> active;
 
     private Optional<PublicKey> next = Optional.empty();
 
@@ -42,7 +42,7 @@ public final class ValidatorKeyring implements VotingKeys {
         this.passphrase = passphrase;
         this.successor = successor;
         this.held = List.copyOf(held);
-        this.shown = held.stream().findFirst();
+        this.active = held.stream().findFirst();
     }
 
     /** The keyring of a node that votes with a development key, or with none. */
@@ -57,7 +57,7 @@ public final class ValidatorKeyring implements VotingKeys {
     /**
      * Adds the keys that a rotation left in the keystore to the current key.
      *
-     * @param votes the chain's schemes. A rotation makes a key of the last
+     * @param votes the chain's schemes. A rotation generates a key of the last one
      */
     static ValidatorKeyring open(
             Keystore keystore, Optional<Passphrase> passphrase, KeyEntry current, SignatureScheme votes) {
@@ -77,9 +77,9 @@ public final class ValidatorKeyring implements VotingKeys {
         return held;
     }
 
-    /** The key that the node shows to its peers: the one that votes, or will vote once the validator joins. */
-    public Optional<Signer> shown() {
-        return shown;
+    /** The key that the node proves to its peers: the one that votes, or will vote once the validator joins. */
+    public Optional<Signer> active() {
+        return active;
     }
 
     /**
@@ -92,29 +92,29 @@ public final class ValidatorKeyring implements VotingKeys {
         if (keystore.isEmpty()) {
             return Optional.empty();
         }
-        Signer made = keystore.get()
+        Signer generated = keystore.get()
                 .loadOrGenerate(NEXT, KeyPurpose.VALIDATOR, successor, passphrase)
                 .signer();
-        if (!holds(made.publicKey())) {
+        if (!holds(generated.publicKey())) {
             List<Signer> more = new ArrayList<>(held);
-            more.add(made);
+            more.add(generated);
             held = List.copyOf(more);
         }
-        next = Optional.of(made.publicKey());
-        return Optional.of(made);
+        next = Optional.of(generated.publicKey());
+        return Optional.of(generated);
     }
 
     /**
-     * Called when an epoch begins, and at the start. If the set names the next key, that takes the place of the current
-     * one in the keystore.
+     * Called when an epoch begins, and at the start. If the set names the next key, it replaces the current one in the
+     * keystore.
      *
      * @return whether the node votes with another key than before
      * @throws io.quorate.crypto.keystore.KeystoreException if a file cannot be moved; the node holds all keys anyway
      */
     public synchronized boolean begin(ValidatorSet set) {
-        Optional<Signer> replacement = shown.flatMap(key -> replacementFor(key.publicKey(), set));
+        Optional<Signer> replacement = active.flatMap(key -> replacementFor(key.publicKey(), set));
         if (replacement.isPresent()) {
-            shown = replacement;
+            active = replacement;
         }
         if (next.isPresent() && next.equals(in(set).map(Signer::publicKey))) {
             next = Optional.empty();

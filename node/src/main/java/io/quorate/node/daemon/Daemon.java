@@ -44,7 +44,7 @@ public final class Daemon {
         RunningNode running = new RunningNode();
         AtomicBoolean stopping = new AtomicBoolean();
         Thread main = Thread.currentThread();
-        // Before the start, which a signal may end, too.
+        // Installed first, since a signal may also interrupt the start.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> stop(main, stopping, stopped, status, running), "shutdown"));
         Signals.on("HUP", () -> reload(reloadConfig, running));
@@ -61,7 +61,7 @@ public final class Daemon {
             if (!stopping.get() || running.isStarted()) {
                 throw e;
             }
-            LOG.info("stopping during the start");
+            LOG.info("stopping during startup");
         } finally {
             if (config.storage().temporary()) {
                 delete(config.storage().basePath());
@@ -108,14 +108,14 @@ public final class Daemon {
             NodeConfig fresh = reloadConfig.get();
             running.reserve(fresh.network().reserved());
             LOG.info(
-                    "read the settings again: log level {}{}, {} reserved nodes",
+                    "reloaded the settings: log level {}{}, {} reserved nodes",
                     fresh.log().level(),
                     fresh.log().targets().isEmpty() ? "" : " and " + fresh.log().targets(),
                     fresh.network().reserved().size());
         } catch (OperatorException e) {
-            LOG.warn("the settings stay as they are: {}", e.getMessage());
+            LOG.warn("reload failed, settings unchanged: {}", e.getMessage());
         } catch (RuntimeException e) {
-            LOG.error("the settings could not be read again: {}", e.getMessage(), e);
+            LOG.error("could not reload the settings: {}", e.getMessage(), e);
         }
     }
 

@@ -27,8 +27,8 @@ final class OpenFiles {
         }
         int possible = (int) Math.max(1, limit - RESERVED);
         LOG.warn(
-                "the RPC takes {} connections, not {}, as this process may open only {} files: raise ulimit -n or"
-                        + " LimitNOFILE to {}",
+                "RPC is limited to {} connections instead of {}, because this process may open only {} files:"
+                        + " raise ulimit -n or LimitNOFILE to {}",
                 possible,
                 wanted,
                 limit,

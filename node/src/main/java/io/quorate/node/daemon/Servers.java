@@ -37,9 +37,9 @@ final class Servers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
     /** Time for a load balancer to notice that the node is stopping, and then for calls to end; see {@link Daemon}. */
-    private static final Duration NOTICE = Duration.ofSeconds(2);
+    private static final Duration DRAIN_NOTICE = Duration.ofSeconds(2);
 
-    private static final Duration ANSWERS = Duration.ofSeconds(1);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     /** File name in the base path. */
     private static final String OPERATOR_TOKEN = "rpc-token";
@@ -100,7 +100,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /** The servers start last. What would stop them is looked for before the node writes to its base path. */
+    /** The servers start last. Their preconditions are checked before the node writes to its base path. */
     private static void checkEnvironment(NodeConfig config) {
         checkPort(config.network().listen(), "port ", "--port");
         checkPort(config.rpc().listen(), "RPC port ", "--rpc-port");
@@ -118,7 +118,7 @@ final class Servers implements AutoCloseable {
         } catch (IOException e) {
             throw OperatorException.failure(
                     Transport.isPortInUse(e)
-                            ? name + address.getPort() + " is taken: choose another with " + option
+                            ? name + address.getPort() + " is in use: choose another with " + option
                             : "cannot listen on " + address.getHostString() + " port " + address.getPort() + " ("
                                     + Transport.reason(e) + "): check the address, or choose another with " + option,
                     e);
@@ -180,7 +180,7 @@ final class Servers implements AutoCloseable {
 
     /** The message names the cause, because a free port can be refused too, such as one below 1024 without root. */
     static OperatorException cannotListen(String port, String option, IOException failure) {
-        String what = failure instanceof PortInUseException ? port + " is taken" : failure.getMessage();
+        String what = failure instanceof PortInUseException ? port + " is in use" : failure.getMessage();
         return OperatorException.failure(what + ": choose another with " + option, failure);
     }
 
@@ -203,9 +203,9 @@ final class Servers implements AutoCloseable {
 
     private void drain() {
         try {
-            int unanswered = rpc.drain(NOTICE, ANSWERS);
+            int unanswered = rpc.drain(DRAIN_NOTICE, DRAIN_TIMEOUT);
             if (unanswered > 0) {
-                LOG.warn("{} calls are not answered, since the node stops", unanswered);
+                LOG.warn("{} calls were aborted by the shutdown", unanswered);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

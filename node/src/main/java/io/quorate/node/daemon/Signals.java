@@ -31,7 +31,7 @@ public final class Signals {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxied);
         } catch (ReflectiveOperationException e) {
-            // No logger in a field: to set up logging takes long, and a signal may come meanwhile.
+            // No static logger: logging is slow to initialize, and a signal may arrive meanwhile.
             LoggerFactory.getLogger("quorate.node").debug("signal {} can't be handled: {}", name, e.toString());
         }
     }

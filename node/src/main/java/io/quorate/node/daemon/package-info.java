@@ -1,6 +1,6 @@
 /**
  * Runs a node as a process: starts the node with its RPC and metrics servers, and handles signals. May depend on
- * {@code runtime}, {@code rpc}, {@code observe}, {@code http} and {@code config}.
+ * {@code runtime}, {@code rpc}, {@code log}, {@code metrics}, {@code http} and {@code config}.
  */
 @org.jspecify.annotations.NullMarked
 package io.quorate.node.daemon;

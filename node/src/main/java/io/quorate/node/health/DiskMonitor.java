@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Detects a stalled disk. It counts samples and reads no clock, so a pause of the whole process
- * or machine is not blamed on the disk. One thread samples, and must never wait for the disk; any thread may ask.
+ * Detects a stalled disk. It counts samples and reads no clock, so a pause of the whole process or machine is not
+ * blamed on the disk. One thread samples, and must never wait for the disk; any thread may read.
  */
 public final class DiskMonitor {
     /** The time between two calls of {@link #sample}. */

@@ -125,7 +125,7 @@ public final class HealthMonitor {
                 diskHealth.currentStall().map(stall -> stall.problem().text());
             case LEFT_BEHIND -> LeftBehindText.of(sync, tip.height());
             case BEHIND ->
-                Optional.of("this node is behind its peers, which say that they are at height " + ahead.orElseThrow()
+                Optional.of("this node is behind its peers, which report height " + ahead.orElseThrow()
                         + (overdue ? ", but block " + (tip.height() + 1) + " has not arrived" : ""));
             case STALLED -> Optional.of(explainStall(replica, validators, now));
         };
@@ -175,18 +175,17 @@ public final class HealthMonitor {
         // The time before this process started counts too, except after genesis, which may long predate its chain.
         long age =
                 Math.max(now - tip.proposedNanos(), tip.advanced() || tip.height() == 0 ? 0 : ageNanos(replica.head()));
-        return "no block became final for " + TimeUnit.NANOSECONDS.toSeconds(age) + " s at height " + tip.height()
+        return "no block finalized for " + TimeUnit.NANOSECONDS.toSeconds(age) + " s at height " + tip.height()
                 + ": view " + replica.round()
                 + " waits for "
                 + WaitingText.of(
                         replica,
                         NodeSigning.of(replica.signing()),
                         index -> validators.get(index.number()).name())
-                + list("; connected, but silent: ", validators, Connection.UNRESPONSIVE)
+                + list("; unresponsive: ", validators, Connection.UNRESPONSIVE)
                 + list("; not connected: ", validators, Connection.DISCONNECTED)
                 + replica.syncTarget()
-                        .map(target ->
-                                "; peers say that they are at height " + target + ", but none sends what is next")
+                        .map(target -> "; peers report height " + target + ", but none has sent the next block")
                         .orElse("");
     }
 

@@ -10,9 +10,9 @@ public enum NodeSigning {
     SIGNING(SigningState.SIGNING.text()),
     SILENCED(SigningState.SILENCED.text()),
     /** The node's account is in the validator set, with a key that the node does not hold. */
-    WRONG_KEY("signs nothing: it lacks the key that the validator set names for its account"),
-    /** Only the node's disk is read, by {@code quorate inspect}. */
-    STOPPED("is stopped, and its data are only read");
+    WRONG_KEY("cannot sign: it lacks the key that the validator set names for its account"),
+    /** Offline: {@code quorate inspect} reads the node's data. */
+    STOPPED("is stopped, and its data is open read-only");
 
     /** The remedy for {@link #WRONG_KEY}. */
     public static final String WRONG_KEY_ADVICE =

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param key that validator's key
  * @param silence time since the peer last sent anything
  * @param finalizedHeight the highest height that the peer has announced since it connected; 0 before the first
- * @param faultPoints points for recent faults (network.md, Defence)
+ * @param faultPoints the score for recent faults (network.md, Defence)
  */
 public record PeerSummary(
         PeerId id,
@@ -25,11 +25,11 @@ public record PeerSummary(
         long bytesIn,
         long bytesOut,
         int faultPoints) {
-    /** Twice the time after which an idle peer sends a sign of life (network.md, Defence). */
-    private static final Duration SILENT = Duration.ofSeconds(10);
+    /** Twice the keepalive interval (network.md, Defence). */
+    private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(10);
 
     /** Whether the connection is most likely broken, though it is not closed yet. */
     public boolean isSilent() {
-        return silence.compareTo(SILENT) >= 0;
+        return silence.compareTo(SILENCE_THRESHOLD) >= 0;
     }
 }

@@ -4,9 +4,9 @@ import java.time.Duration;
 
 /** What a node sees of its chain's progress. */
 public enum Progress {
-    /** The height has neither changed nor stood still for long. */
+    /** Too early to tell: the height has not changed, and the stall timeout has not passed. */
     STARTING,
-    /** New blocks become final. */
+    /** New blocks are being finalized. */
     FINALIZING,
     /** The node receives old blocks. */
     CATCHING_UP,
@@ -14,11 +14,11 @@ public enum Progress {
     BEHIND,
     /** A later block is proven final, and peers have pruned the next one: the node needs a snapshot. */
     LEFT_BEHIND,
-    /** No block becomes final, and no peer is ahead. */
+    /** No block is being finalized, and no peer is ahead. */
     STALLED,
     /** A write to this node's disk does not return, so the node sees nothing of the chain. */
     DISK_STALLED,
-    /** The node does not run: its data are only read. */
+    /** The node is not running. */
     STOPPED;
 
     /** The time without a finalized block after which a chain is stalled. An idle chain has one per interval, and a view may fail. */

@@ -32,23 +32,23 @@ import java.util.function.LongSupplier;
  * buffers without waiting for readers; any thread reads.
  */
 public final class RecentObserver implements Observer {
-    static final int BLOCKS = 256;
+    static final int MAX_BLOCKS = 256;
 
     /** Rounds, proposals, votes and certificates together: enough for some hundred rounds of a few validators. */
-    static final int EVENTS = 4_096;
+    static final int MAX_EVENTS = 4_096;
 
-    private static final int PROPOSALS = 256;
+    private static final int MAX_PROPOSALS = 256;
 
     private final LongSupplier nanos;
     private final InstantSource clock;
-    private final RecentItems<Finalized> blocks = new RecentItems<>(BLOCKS);
-    private final RecentItems<Event> events = new RecentItems<>(EVENTS);
+    private final RecentItems<Finalized> blocks = new RecentItems<>(MAX_BLOCKS);
+    private final RecentItems<Event> events = new RecentItems<>(MAX_EVENTS);
     /** The last vote of each validator in the newest epoch. */
     private final ConcurrentSkipListMap<ValidatorIndex, SeenVote> votes = new ConcurrentSkipListMap<>();
 
     private Epoch newest = Round.GENESIS.epoch();
-    /** When each proposal was first seen; the oldest is forgotten first. Only the replica's thread uses this. */
-    private final Map<BlockId, Long> proposals = BoundedMap.fifo(PROPOSALS);
+    /** When each proposal was first seen; the oldest is evicted first. Only the replica's thread uses this. */
+    private final Map<BlockId, Long> proposals = BoundedMap.fifo(MAX_PROPOSALS);
 
     private sealed interface Event {
         Round round();

@@ -39,7 +39,7 @@ public final class ValidatorNames implements ValidatorLabels {
      * Creates the names of a chain.
      *
      * @param sets returns the set of an epoch that has begun
-     * @param state the ledger's state, which has the names of validators that joined later
+     * @param state the chain's state, which has the names of validators that joined later
      */
     public ValidatorNames(
             Genesis genesis, Function<Epoch, Optional<ValidatorSet>> sets, Supplier<ReadableState> state) {
@@ -71,7 +71,7 @@ public final class ValidatorNames implements ValidatorLabels {
         return name.or(() -> Optional.ofNullable(genesisNames.get(key)));
     }
 
-    /** The name of the key's account. Names are free, so only the oldest account with a name has it to itself. */
+    /** The name of the key's account. Names are not unique, so all but the oldest account with a name get a suffix. */
     private Optional<String> accountName(PublicKey key) {
         ChainQueries queries = new ChainQueries(state.get());
         return queries.validatorOf(key)

@@ -6,18 +6,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the last part of the disk from strangers. Their transactions cost nothing and stay for good, so a rate alone only
- * delays the day on which the disk is full. One thread checks; any thread may ask.
+ * Reserves the last part of the disk for trusted senders. Transactions are free and permanent, so a rate limit alone
+ * would only delay a full disk. One thread checks; any thread may read.
  */
 public final class DiskReserve {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
-    /** A tenth of the disk is kept for the others' transactions. At least the logs and the journal must fit in it. */
+    /** The reserve is a tenth of the disk, within bounds. At least the logs and the journal must fit in it. */
     private static final long MIN_BYTES = 300_000_000;
 
     private static final long MAX_BYTES = 5_000_000_000L;
 
-    /** Each merge copies the state, and the snapshots keep the files of earlier merges. */
+    /** Each compaction copies the state, and snapshots retain the files of earlier ones. */
     private static final int STATE_COPIES = 3;
 
     private final long fixed;
@@ -38,7 +38,7 @@ public final class DiskReserve {
         return new DiskReserve(directory.toFile().getTotalSpace(), directory.toFile()::getUsableSpace, state);
     }
 
-    /** Whether strangers' transactions must be refused. */
+    /** Whether transactions from untrusted senders must be rejected. */
     public boolean isReached() {
         return reached;
     }
@@ -47,15 +47,17 @@ public final class DiskReserve {
     public void check() {
         long bytes = free.getAsLong();
         long reserve = fixed + STATE_COPIES * state.getAsLong();
-        // The free space swings while the database merges its files. The margin keeps that out of the log.
+        // Free space fluctuates during compaction. The hysteresis prevents flapping.
         if (reached && bytes >= reserve + reserve / 4) {
             reached = false;
-            LOG.info("the disk has {} MB free: this node takes transactions of strangers again", bytes / 1_000_000);
+            LOG.info(
+                    "the disk has {} MB free: this node accepts transactions from untrusted senders again",
+                    bytes / 1_000_000);
         } else if (!reached && bytes < reserve) {
             reached = true;
             LOG.warn(
-                    "the disk has {} MB free and this node keeps {} MB in reserve, so it refuses transactions of strangers:"
-                            + " enlarge the disk, or use --pruning",
+                    "the disk has {} MB free and this node keeps {} MB in reserve, so it rejects transactions "
+                            + "from untrusted senders: enlarge the disk, or use --pruning",
                     bytes / 1_000_000,
                     reserve / 1_000_000);
         }

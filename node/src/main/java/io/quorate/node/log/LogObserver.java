@@ -71,9 +71,9 @@ public final class LogObserver implements Observer {
     @Override
     public void silenced(Epoch epoch, String proof) {
         LOG.error(
-                "another node runs with this validator's key: {}. This node signs nothing more in epoch {}, also after a"
-                        + " restart. Stop one of the two nodes; if the other one is gone, stop this one, run"
-                        + " 'quorate key protection resume', and start it again",
+                "another node runs with this validator's key: {}. This node has stopped signing for epoch {},"
+                        + " even after a restart. Stop one of the two nodes; if the other one is gone, stop this one, "
+                        + "run 'quorate key protection resume', and start it again",
                 proof,
                 epoch);
     }
@@ -93,14 +93,14 @@ public final class LogObserver implements Observer {
                 "view {}: this node's own block failed, which is a bug: {}; {}",
                 round,
                 reason,
-                culprit.map(id -> "transaction " + id + " is to blame and was dropped")
+                culprit.map(id -> "transaction " + id + " caused it and was dropped")
                         .orElse("it proposes nothing"));
     }
 
     @Override
     public void accused(Evidence evidence) {
         LOG.warn(
-                "{} {} proven to have broken the rules in view {} ({}): {}; the evidence goes to all and on chain",
+                "{} {} proven Byzantine in view {} ({}): {}; the evidence is gossiped and submitted to the " + "chain",
                 evidence.accused().stream()
                         .map(accused -> names.of(evidence.round().epoch(), accused))
                         .collect(Collectors.joining(", ")),
@@ -116,10 +116,11 @@ public final class LogObserver implements Observer {
                     + votes.second().subject();
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid) {
-            return "its block " + invalid.header().id().shortHex() + " holds the badly signed " + invalid.transaction();
+            return "its block " + invalid.header().id().shortHex() + " has an invalid signature in "
+                    + invalid.transaction();
         }
         if (evidence instanceof Evidence.ConflictingCertificates certificates) {
-            return "two certificates count them, " + certificates.first().subject() + " and "
+            return "they signed both certificates, " + certificates.first().subject() + " and "
                     + certificates.second().subject();
         }
         return "the header of its block "
@@ -143,30 +144,43 @@ public final class LogObserver implements Observer {
     /** validators.md, Faults: the last validator stays in the set, and the log must make this obvious. */
     private static void kept(Block block, Map<String, String> fields) {
         LOG.warn(
-                "block {}: {} is the last validator and STAYS IN THE SET although it is {}: an empty set could finalize"
-                        + " nothing. Bring in other validators (quorate validator join)",
+                "block {}: {} is the last validator and STAYS IN THE SET although it is {}: an empty set "
+                        + "could finalize nothing. Add other validators (quorate validator join)",
                 block.height(),
                 part(fields, "name"),
                 part(fields, "reason"));
     }
 
-    private static void epochEnded(Block block, Map<String, String> fields) {
-        String none = "0";
-        if (!none.equals(part(fields, "joined")) || !none.equals(part(fields, "left"))) {
+    private static void epochEnded(Block block, Map<String, String> fields, List<Application.Event> events) {
+        String changes = setChanges(events);
+        if (!changes.isEmpty()) {
             LOG.info(
-                    "the validators change after {}: {} come, {} go; {} from now on, with power {}",
+                    "validator set changed after {}: {}; now {} validators with power {}",
                     block,
-                    part(fields, "joined"),
-                    part(fields, "left"),
+                    changes,
                     part(fields, "validators"),
                     part(fields, "power"));
         } else {
             LOG.info(
-                    "epoch {} ends with {}: the same {} validators go on",
+                    "epoch {} ends with {}: validator set unchanged ({} validators)",
                     part(fields, "epoch"),
                     block,
                     part(fields, "validators"));
         }
+    }
+
+    static String setChanges(List<Application.Event> events) {
+        return events.stream()
+                .filter(event ->
+                        event.name().equals(EpochEnd.JOINED) || event.name().equals(EpochEnd.LEFT))
+                .map(LogObserver::change)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String change(Application.Event event) {
+        String name = part(event.fields(), "name");
+        return (event.name().equals(EpochEnd.JOINED) ? "added " : "removed ")
+                + (name.isEmpty() ? part(event.fields(), "account") : name);
     }
 
     private static String part(Map<String, String> fields, String name) {
@@ -203,7 +217,7 @@ public final class LogObserver implements Observer {
             } else if (event.name().equals(EpochEnd.VALIDATOR_KEPT)) {
                 kept(block, event.fields());
             } else if (event.name().equals(EpochEnd.EPOCH_ENDED)) {
-                epochEnded(block, event.fields());
+                epochEnded(block, event.fields(), events);
             } else {
                 LOG.debug("{} {}", event.name(), event.fields());
             }

@@ -11,20 +11,20 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs what happens to connections (operations.md, Logs). Anybody can cause such events, so their number is limited.
+ * Logs what happens to connections (operations.md, Logs). Anybody can cause such events, so the lines are rate-limited.
  * Thread-safe.
  */
 public final class PeerLog {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
 
     private final RefusalLog refusals;
-    private final VisitorLog visitors;
-    private final VisitorLog bans;
+    private final LogRateLimit untrustedConnections;
+    private final LogRateLimit bans;
 
     public PeerLog(LongSupplier nanoClock) {
         this.refusals = new RefusalLog(nanoClock);
-        this.visitors = new VisitorLog("peers came or went", nanoClock);
-        this.bans = new VisitorLog("peers were banned", nanoClock);
+        this.untrustedConnections = new LogRateLimit("peers connected or disconnected", nanoClock);
+        this.bans = new LogRateLimit("peers were banned", nanoClock);
     }
 
     /**
@@ -51,7 +51,7 @@ public final class PeerLog {
     }
 
     private Level level(boolean known) {
-        return known || visitors.isNews() ? Level.INFO : Level.DEBUG;
+        return known || untrustedConnections.shouldWarn() ? Level.INFO : Level.DEBUG;
     }
 
     private static String name(PeerId peer, PeerInfo info) {
@@ -59,19 +59,19 @@ public final class PeerLog {
     }
 
     public void refused(FailedConnection connection) {
-        LOG.atLevel(refusals.isNews(connection) ? Level.WARN : Level.DEBUG)
-                .log("no connection with {}: {}", connection.address(), connection.reason());
+        LOG.atLevel(refusals.shouldWarn(connection) ? Level.WARN : Level.DEBUG)
+                .log("failed connection with {}: {}", connection.address(), connection.reason());
     }
 
     public void banned(PeerId peer, PeerFault peerFault, String reason, Duration time) {
-        LOG.atLevel(bans.isNews() ? Level.WARN : Level.DEBUG)
+        LOG.atLevel(bans.shouldWarn() ? Level.WARN : Level.DEBUG)
                 .log("banned {} for {} s: {} ({})", peer.text(), time.toSeconds(), peerFault, reason);
     }
 
-    /** Logs how many events were left out. Call about once a second. */
+    /** Logs how many events were suppressed. Call about once a second. */
     public void summarize() {
-        refusals.leftOut().ifPresent(LOG::warn);
-        visitors.leftOut().ifPresent(LOG::info);
-        bans.leftOut().ifPresent(LOG::warn);
+        refusals.suppressed().ifPresent(LOG::warn);
+        untrustedConnections.suppressed().ifPresent(LOG::info);
+        bans.suppressed().ifPresent(LOG::warn);
     }
 }

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Decides which failed connections are logged as warnings. Anybody can open connections as fast as the machine accepts
- * them, so strangers must neither fill the disk nor hide what an operator needs to see (operations.md, Logs).
+ * them, so untrusted peers must neither fill the disk nor hide what an operator needs to see (operations.md, Logs).
  *
  * <p>A peer that closes the connection before it identifies itself is never logged. Other failures are logged at most
  * once in five minutes for the same reason and address, for at most three reasons per address, and at most ten times a
@@ -25,15 +25,15 @@ final class RefusalLog {
     private static final long REPEAT_NANOS = 5 * MINUTE_NANOS;
 
     private final LongSupplier nanoClock;
-    private final Direction incoming = new Direction();
-    private final Direction outgoing = new Direction();
-    private long leftOut;
+    private final Direction inbound = new Direction();
+    private final Direction outbound = new Direction();
+    private long suppressed;
     private long suppressedSince;
 
     /** The reasons logged for one address since a time. */
     private record Reasons(long since, Set<String> kinds) {}
 
-    /** The log's state for one direction, so that inbound strangers cannot hide failures of this node's own dials. */
+    /** The log's state for one direction, so that inbound failures cannot hide failures of this node's own dials. */
     private static final class Direction {
         private final Map<String, Reasons> byAddress = new LinkedHashMap<>();
         private long minute;
@@ -75,12 +75,12 @@ final class RefusalLog {
     }
 
     /** Whether to log a failed connection as a warning. */
-    synchronized boolean isNews(FailedConnection failed) {
+    synchronized boolean shouldWarn(FailedConnection failed) {
         if (failed.kind() == FailedConnection.Kind.MUTE) {
             return false;
         }
         long now = nanoClock.getAsLong();
-        Direction direction = failed.inbound() ? incoming : outgoing;
+        Direction direction = failed.inbound() ? inbound : outbound;
         String address = failed.inbound() ? host(failed.address()) : failed.address();
         String kind = kind(failed.reason());
         boolean repeated = direction.isRepeated(address, kind, now);
@@ -89,8 +89,8 @@ final class RefusalLog {
         }
         // Do not count this node's own retries that fail for the same reason.
         if (failed.inbound() || !repeated) {
-            suppressedSince = leftOut == 0 ? now : suppressedSince;
-            leftOut++;
+            suppressedSince = suppressed == 0 ? now : suppressedSince;
+            suppressed++;
         }
         return false;
     }
@@ -99,14 +99,14 @@ final class RefusalLog {
      * A line with the number of failures that were not logged in the last minute; empty if there were none or the
      * minute is not over.
      */
-    synchronized Optional<String> leftOut() {
-        if (leftOut == 0 || nanoClock.getAsLong() - suppressedSince < MINUTE_NANOS) {
+    synchronized Optional<String> suppressed() {
+        if (suppressed == 0 || nanoClock.getAsLong() - suppressedSince < MINUTE_NANOS) {
             return Optional.empty();
         }
-        long count = leftOut;
-        leftOut = 0;
+        long count = suppressed;
+        suppressed = 0;
         return Optional.of(count + (count == 1 ? " more connection" : " more connections")
-                + " came to nothing within a minute; --log peers=debug tells of each");
+                + " failed in the last minute; --log peers=debug logs each");
     }
 
     /** The address without its port, which changes with each connection. */

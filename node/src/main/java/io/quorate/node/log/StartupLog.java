@@ -31,7 +31,8 @@ public final class StartupLog {
                 set.total().leastQuorum(),
                 votes.id(),
                 SignatureSchemes.library(votes.id()));
-        LOG.atLevel(tolerance.isPoor() ? Level.WARN : Level.INFO).log(tolerance.text(names));
+        LOG.atLevel(tolerance.toleratesNoByzantineFault() ? Level.WARN : Level.INFO)
+                .log(tolerance.text(names));
         validator
                 .in(set)
                 .or(() -> validator.held().stream().findFirst())
@@ -44,7 +45,7 @@ public final class StartupLog {
                         () -> LOG.info("follows the chain without voting"));
     }
 
-    /** Says what the node does without, although it starts. */
+    /** Warns of features that are unavailable but do not prevent the start. */
     public static void writeOmissions(NodeConfig config, PeerId own) {
         if (Transport.BEST.equals(Transport.NIO) && "Linux".equals(System.getProperty("os.name"))) {
             LOG.warn(

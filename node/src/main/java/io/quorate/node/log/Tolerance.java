@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 
 /**
  * How many faults a validator set tolerates (consensus.md, Powers and quorums). Voting power decides, so the numbers of
- * validators hold for the worst case, in which the strongest ones fail.
+ * validators hold for the worst case, in which the most powerful ones fail.
  *
  * @param crashes how many validators may crash while blocks still become final
- * @param liars how many validators may be Byzantine without conflicting final blocks
+ * @param byzantine how many validators may be Byzantine without conflicting final blocks
  */
-public record Tolerance(ValidatorSet set, int crashes, int liars) {
+public record Tolerance(ValidatorSet set, int crashes, int byzantine) {
     public static Tolerance of(ValidatorSet set) {
         long needed = set.total().leastQuorum().units();
         VotingPower spare = new VotingPower(set.total().units() - needed);
@@ -37,25 +37,21 @@ public record Tolerance(ValidatorSet set, int crashes, int liars) {
     }
 
     /** Whether the set tolerates no Byzantine validator. */
-    public boolean isPoor() {
-        return liars == 0;
+    public boolean toleratesNoByzantineFault() {
+        return byzantine == 0;
     }
 
     /** One line for the operator. */
     public String text(ValidatorNames names) {
-        String crash = crashes == 0
-                ? "nothing becomes final without " + indispensable(names) + ", and "
-                : "any " + crashes + " of these validators may crash, ";
-        if (liars > 0) {
-            // A Byzantine validator may also be silent, so at least as many may crash.
-            return crash + "or any " + liars + " of them lie";
-        }
-        return crash + (crashes == 0 ? "" : "but ")
-                + "no liar is tolerated: one validator that breaks the rules may halt or"
-                + " split the chain; four equal validators tolerate one";
+        return "Byzantine faults tolerated: " + byzantine + " of " + set.size() + " validators"
+                + (toleratesNoByzantineFault()
+                        ? " (one can halt or fork the chain; four equal validators tolerate one)"
+                        : "")
+                + "; crash faults tolerated: " + crashes
+                + (crashes == 0 ? ", as there is no quorum without " + indispensable(names) : "");
     }
 
-    /** The validators without which the others are no quorum. */
+    /** The validators without which the others cannot form a quorum. */
     private String indispensable(ValidatorNames names) {
         long needed = set.total().leastQuorum().units();
         return set.validators().stream()

@@ -177,7 +177,7 @@ public final class Instrumentation implements AutoCloseable {
     }
 
     /** Adds the duplicate messages received since the last call, given the total. Call from one thread only. */
-    public void reportRepeated(long total) {
+    public void reportDuplicates(long total) {
         metrics.gossipDuplicates(total - repeated);
         repeated = total;
     }

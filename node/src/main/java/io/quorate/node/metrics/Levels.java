@@ -3,15 +3,15 @@ package io.quorate.node.metrics;
 import java.util.function.DoubleSupplier;
 
 /**
- * Suppliers of the gauges' current values. They are called at each scrape on the scrape's thread, so each must be thread-safe
- * and return at once.
+ * Suppliers of the gauges' current values. They are called at each scrape on the scrape's thread, so each must be
+ * thread-safe and return at once.
  *
  * @param finalityHeight height of the highest final block
  * @param epoch the current epoch
  * @param view the current view
  * @param quorumSize the least number of validators that is a quorum of the current set
  * @param quorumPower the voting power that a quorum of the current set needs
- * @param inactiveValidators validators of the current set that lead less because they led too few of their blocks
+ * @param inactiveValidators validators of the current set whose leader weight is reduced for missed proposals
  * @param mempoolTransactions number of pending transactions
  * @param mempoolBytes size of the pending transactions
  * @param inboundPeers peers that connected to this node

@@ -41,7 +41,7 @@ public final class MetricsServer implements AutoCloseable {
     /**
      * Starts a server at exactly this address.
      *
-     * @param shedding the number by which the share of other machines is divided now
+     * @param shedding the load shedding factor
      * @throws PortInUseException if the port is in use
      * @throws IOException if it cannot listen there for another reason
      */
@@ -112,7 +112,7 @@ public final class MetricsServer implements AutoCloseable {
                 // DNS rebinding: a web page whose domain was pointed at this machine.
                 return Optional.of(HttpAnswer.text(
                         HttpResponseStatus.FORBIDDEN,
-                        "metrics are served here as localhost only: have a proxy set the Host header to that"));
+                        "metrics are served only to the host name localhost: set that Host header in the proxy"));
             }
             return head.method().equals(HttpMethod.GET)
                     ? Optional.empty()

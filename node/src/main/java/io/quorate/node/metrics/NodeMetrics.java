@@ -62,45 +62,43 @@ public final class NodeMetrics implements AutoCloseable {
 
     final Timer roundDuration = histogram("consensus.round.duration", "Time from entering a round to leaving it");
     final Timer finalityLatency =
-            histogram("finality.latency", "Time from first seeing a block's proposal to its being final");
-    final Timer transactionLatency =
-            histogram("transaction.latency", "Time from a client's submission to this node until it is final");
+            histogram("finality.latency", "Latency from receiving a block's proposal to its finalization");
+    final Timer transactionLatency = histogram(
+            "transaction.latency", "Latency from a transaction's submission to this node to its finalization");
     final Timer votePropagation =
             histogram("vote.propagation", "Time from first seeing a proposal to counting a notarize vote for it");
     final Timer partitionRecovery = histogram(
-            "partition.recovery.duration", "Length of each time without finality of 10 s or more, once it is over");
-    private final Timer storageSync = histogram("storage.sync", "Time to make writes durable");
+            "partition.recovery.duration", "Duration of each finality stall of 10 s or more, recorded when it ends");
+    private final Timer storageSync = histogram("storage.sync", "Latency of fsync");
 
     final Counter roundsStarted = counter("consensus.rounds.started", "Rounds that were entered");
-    final Counter roundsCompleted = counter("consensus.rounds.completed", "Rounds whose block became final");
-    private final Counter gossipDuplicates = counter(
-            "gossip.duplicates", "Votes, certificates and evidence received that added nothing to what was held");
+    final Counter roundsCompleted = counter("consensus.rounds.completed", "Rounds whose block was finalized");
+    private final Counter gossipDuplicates =
+            counter("gossip.duplicates", "Duplicate votes, certificates and evidence received");
 
     final LabelledCounter invalidProposals =
-            labelled("consensus.invalid.proposals", "Proposals found invalid, by who proposed them", "proposer");
-    final LabelledCounter byzantine = labelled(
-                    "byzantine.nodes.detected", "Proven faults of validators, by what they did", "reason")
+            labelled("consensus.invalid.proposals", "Invalid proposals, by proposer", "proposer");
+    final LabelledCounter byzantine = labelled("byzantine.nodes.detected", "Proven Byzantine faults, by type", "reason")
             .startingAtZero(Arrays.stream(Slash.Reason.values())
                     .map(Slash.Reason::label)
                     .toArray(String[]::new));
-    final LabelledCounter skippedViews = labelled(
-            "consensus.skipped.views", "Views that were skipped by a nullification, by who led them", "leader");
+    final LabelledCounter skippedViews = labelled("consensus.skipped.views", "Nullified views, by leader", "leader");
     final LabelledCounter votesMissing = labelled(
-            "consensus.vote.missing", "Rounds in which a validator's vote was never heard, by validator", "validator");
-    final Counter refusedVotes = counter(
-            "consensus.refused.votes", "Votes that were not cast, as the journal holds one that contradicts them");
+            "consensus.vote.missing", "Rounds in which a validator's vote was not received, by validator", "validator");
+    final Counter refusedVotes =
+            counter("consensus.refused.votes", "Votes not signed because they conflict with the signing journal");
     private final LabelledCounter networkBytes = new LabelledCounter(
             registry,
             "network.bytes",
             "Bytes to and from peers, by direction and kind of message",
             List.of("direction", "message"),
             LABEL_CAP);
-    private final LabelledCounter bans = labelled("peer.bans", "Peers that were banned, by why", "reason")
+    private final LabelledCounter bans = labelled("peer.bans", "Peer bans, by reason", "reason")
             .startingAtZero(Arrays.stream(PeerFault.values())
                     .map(peerFault -> peerFault.name().toLowerCase(Locale.ROOT))
                     .toArray(String[]::new));
     private final LabelledCounter dropped = labelled(
-                    "messages.dropped", "Messages of peers that a full queue of this node had no room for", "queue")
+                    "messages.dropped", "Inbound messages dropped because a queue was full", "queue")
             .startingAtZero("verifier", "replica");
     private final LabelledCounter verifications = labelled(
                     "signature.verifications", "Signatures that were verified, by scheme", "scheme")
@@ -147,12 +145,12 @@ public final class NodeMetrics implements AutoCloseable {
         gauge("consensus.view", "The current view within the epoch", levels.view());
         gauge(
                 "consensus.quorum.size",
-                "Least number of validators that is a quorum of the current set",
+                "Minimum number of validators for a quorum of the current set",
                 levels.quorumSize());
-        gauge("consensus.quorum.power", "Least voting power that is a quorum of the current set", levels.quorumPower());
+        gauge("consensus.quorum.power", "Minimum voting power for a quorum of the current set", levels.quorumPower());
         gauge(
                 "consensus.inactive.validators",
-                "Validators that lead less because they led too few of their blocks",
+                "Validators whose leader weight is reduced for missed proposals",
                 levels.inactiveValidators());
         gauge("mempool.transactions", "Transactions that are pending", levels.mempoolTransactions());
         bytes("mempool.bytes", "Bytes of the transactions that are pending", levels.mempoolBytes());
@@ -234,7 +232,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void peers(String direction, DoubleSupplier value) {
         Gauge.builder("network.peers", value::getAsDouble)
-                .description("Connected peers, by who connected")
+                .description("Connected peers, by direction")
                 .tag("direction", direction)
                 .register(registry);
     }
@@ -245,14 +243,14 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    /** Replaces the series of a gauge. A scrape meanwhile would find some twice, and fail. */
+    /** Replaces the series of a gauge. A concurrent scrape would find duplicates, and fail. */
     private void replace(MultiGauge gauge, List<MultiGauge.Row<?>> rows) {
         synchronized (registry) {
             gauge.register(rows, true);
         }
     }
 
-    /** Writes were made durable in this time. */
+    /** Records the latency of an fsync. */
     public void synced(Duration duration) {
         storageSync.record(duration);
     }
@@ -292,7 +290,7 @@ public final class NodeMetrics implements AutoCloseable {
         verifications.add((double) count, scheme);
     }
 
-    /** Whether this node signs votes. A node that is no validator has no such metric. */
+    /** Whether this node signs votes. A node that is not a validator has no such metric. */
     public void signing(NodeSigning state) {
         String reason = state == NodeSigning.SIGNING ? "" : state.name().toLowerCase(Locale.ROOT);
         replace(

@@ -6,7 +6,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Reads something that anybody may ask for, such as the metrics. All requests that come before a reading begins share it, so many cost no more than one. Thread-safe. */
+/**
+ * Coalesces requests for a value that anybody may ask for, such as the metrics: all that arrive before a read begins
+ * share its result. Thread-safe.
+ */
 public final class SharedReading<T> {
     /** A reading is followed by a pause that is this many times as long. So callers get about a fifth of a core. */
     private static final int PAUSE_FACTOR = 4;

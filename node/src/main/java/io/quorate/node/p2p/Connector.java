@@ -272,7 +272,7 @@ final class Connector implements AutoCloseable {
         Throwable cause = bind.cause();
         String reason = Transport.reason(cause);
         if (Transport.isPortInUse(cause)) {
-            throw new IOException("port " + address.getPort() + " is taken: choose another with --port", cause);
+            throw new IOException("port " + address.getPort() + " is in use: choose another with --port", cause);
         }
         throw new IOException(
                 "can't listen on " + address.getHostString() + " port " + address.getPort() + " (" + reason

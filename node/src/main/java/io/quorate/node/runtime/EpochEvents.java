@@ -37,8 +37,8 @@ record EpochEvents(
         background.execute(() -> {
             if (switchKey()) {
                 LOG.info(
-                        "votes with the new validator key {} from this epoch on",
-                        keyring.shown().orElseThrow().publicKey());
+                        "key rotated: signing with the new validator key {} from this epoch on",
+                        keyring.active().orElseThrow().publicKey());
                 network.reintroduce();
             }
         });

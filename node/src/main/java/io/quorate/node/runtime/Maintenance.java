@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains the store while the node runs, one task at a time on its own thread: makes snapshots and removes old blocks,
- * as the settings say and when the operator asks.
+ * Maintains the store while the node runs, one task at a time on its own thread: creates snapshots and prunes blocks,
+ * on schedule and on request.
  */
 final class Maintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.storage");
@@ -28,14 +28,14 @@ final class Maintenance implements AutoCloseable {
     /** Maximum number of queued tasks. */
     private static final int MAX_QUEUED = 4;
 
-    /** Blocks removed by one task: a second's work or two, so that other tasks and a stop need not wait long. */
-    private static final int MAX_REMOVED = 10_000;
+    /** Blocks pruned by one task. That takes a second or two, so other tasks and shutdown do not wait long. */
+    private static final int MAX_PRUNED = 10_000;
 
     /** See {@link Retention}. There is at most one batch a second, so votes are not delayed. */
     static final int MIN_SURPLUS = 1_000;
 
-    /** Calls of {@link #startDue}, about one a second, until a failed removal is repeated. */
-    static final int PAUSE = 60;
+    /** Calls of {@link #startDue}, about one a second, before a failed task is retried. */
+    static final int RETRY_TICKS = 60;
 
     private final RocksBlockStore store;
     private final Snapshots snapshots;
@@ -78,12 +78,12 @@ final class Maintenance implements AutoCloseable {
             logFailure(takeSnapshot());
         }
         retention.ifPresent(policy -> prune(policy, demand));
-        // Each removal that is still to come would rewrite the indexes again.
+        // Each remaining batch would rewrite the indexes again.
         boolean removing =
                 !pruning.isDone() || retention.filter(Retention::hasMore).isPresent();
         if (!removing
                 && store.canReclaimSpace()
-                && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= PAUSE : reclaiming.isDone())) {
+                && (reclaiming.isCompletedExceptionally() ? ++sinceReclaiming >= RETRY_TICKS : reclaiming.isDone())) {
             sinceReclaiming = 0;
             reclaiming = enqueue(() -> {
                 store.reclaimSpace();
@@ -102,7 +102,7 @@ final class Maintenance implements AutoCloseable {
     }
 
     private void prune(Retention policy, Retention.Demand demand) {
-        if (!pruning.isDone() || (pruning.isCompletedExceptionally() && ++sinceFailure < PAUSE)) {
+        if (!pruning.isDone() || (pruning.isCompletedExceptionally() && ++sinceFailure < RETRY_TICKS)) {
             return;
         }
         sinceFailure = 0;
@@ -117,7 +117,7 @@ final class Maintenance implements AutoCloseable {
     CompletableFuture<Snapshots.Taken> takeSnapshot() {
         return enqueue(() -> {
             Snapshots.Taken taken = snapshots.take();
-            LOG.info("made snapshot {}", taken.path());
+            LOG.info("created snapshot {}", taken.path());
             return taken;
         });
     }
@@ -127,12 +127,12 @@ final class Maintenance implements AutoCloseable {
     }
 
     private Removal remove(Height below, boolean lastBatch) {
-        int removed = store.pruneBlocks(below, MAX_REMOVED);
+        int removed = store.pruneBlocks(below, MAX_PRUNED);
         Height oldest = store.oldest();
         boolean more = below.isAfter(oldest);
         if (removed > 0 && !more && lastBatch) {
             store.reclaimSpace();
-            LOG.info("removed old blocks; the oldest is now {}", oldest);
+            LOG.info("pruned old blocks; the oldest is now {}", oldest);
         }
         return new Removal(oldest, removed, more);
     }

@@ -180,7 +180,7 @@ public final class Node implements NodeService, AutoCloseable {
     public boolean ban(PeerId peer, Duration time) {
         boolean banned = parts.network.ban(peer, time);
         if (banned) {
-            LOG.warn("banned {} for {} s, as the operator asked", peer.text(), time.toSeconds());
+            LOG.warn("banned {} for {} s at the operator's request", peer.text(), time.toSeconds());
         }
         return banned;
     }

@@ -39,7 +39,7 @@ public interface NodeService {
     /** The keys that this node votes with. A rotation adds one. */
     ValidatorKeyring votingKeys();
 
-    /** Whether the disk is so full that strangers may not submit transactions. */
+    /** Whether the disk is so full that untrusted clients may not submit transactions. */
     boolean isDiskLow();
 
     /** Final blocks and the state after them; read only. */
@@ -111,7 +111,7 @@ public interface NodeService {
     CompletableFuture<Snapshots.Taken> takeSnapshot();
 
     /**
-     * Removes many old blocks, but never the newest {@code keep}. Completes like {@link #takeSnapshot}.
+     * Prunes a batch of old blocks, but never the newest {@code keep}. Completes like {@link #takeSnapshot}.
      *
      * @param keep at least 1
      */
@@ -126,7 +126,7 @@ public interface NodeService {
     /** Whether a node that follows a live chain would have a newer final block than this one by now. */
     boolean isOutdated(BlockHeader newest);
 
-    /** The number by which the shares of other machines are divided now: above 1 while the node sheds load. Cheap. */
+    /** The load shedding factor, which divides the budgets of remote callers; 1 without overload. Cheap. */
     default int shedding() {
         return 1;
     }

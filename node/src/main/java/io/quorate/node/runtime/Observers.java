@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Forwards events to several observers, in order. Events carry what hostile validators have signed. So an observer that
- * only reports, and throws, loses that event and nothing else: the node goes on. Used by the replica's thread only.
+ * Forwards events to several observers, in order. Events carry data signed by Byzantine validators, so an exception
+ * from a reporting observer loses only that event and does not stop the node. Used by the replica's thread only.
  */
 final class Observers implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
 
     private final List<Observer> reporting;
-    private final List<Observer> working;
+    private final List<Observer> essential;
 
     /** The kinds of observers that have failed. Only the first failure of each is an error in the log. */
     private final Set<String> failed = new HashSet<>();
@@ -39,11 +39,11 @@ final class Observers implements Observer {
     /**
      * Forwards to the reporting observers first.
      *
-     * @param working those without which the node would be wrong; what they throw stops it
+     * @param essential observers required for correctness; their exceptions stop the node
      */
-    Observers(List<Observer> reporting, List<Observer> working) {
+    Observers(List<Observer> reporting, List<Observer> essential) {
         this.reporting = List.copyOf(reporting);
-        this.working = List.copyOf(working);
+        this.essential = List.copyOf(essential);
     }
 
     private void forEach(Consumer<Observer> event) {
@@ -54,10 +54,10 @@ final class Observers implements Observer {
                 String name = observer.getClass().getSimpleName();
                 LOG.atLevel(failed.add(name) ? Level.ERROR : Level.DEBUG)
                         .setCause(e)
-                        .log("{} missed an event, which is a bug: please report it. The node goes on", name);
+                        .log("{} missed an event, which is a bug: please report it. The node keeps running", name);
             }
         }
-        working.forEach(event);
+        essential.forEach(event);
     }
 
     @Override

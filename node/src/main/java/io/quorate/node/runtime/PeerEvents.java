@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Passes the network's events on to the parts of the node: messages to the verifiers, within each peer's rate. Runs on
- * the event loops, so it never blocks.
+ * Passes the network's events on to the parts of the node: messages to the verifiers, within each peer's rate limit.
+ * Runs on the event loops, so it never blocks.
  */
 record PeerEvents(
         PeerRateLimiter rateLimiter,
@@ -39,7 +39,7 @@ record PeerEvents(
         UnreachableBootnodes unreachableBootnodes,
         SnapshotService snapshots,
         LoadShedding loadShedding,
-        Predicate<PeerId> isStranger,
+        Predicate<PeerId> isUntrusted,
         PeerLog log,
         NodeMetrics metrics)
         implements PeerNetwork.Listener {
@@ -93,7 +93,7 @@ record PeerEvents(
                 || message instanceof Message.BlockRequest
                 || (message instanceof Message.SnapshotMessage snapshot
                         && SnapshotContent.expectsReply(snapshot.content()));
-        return asksForStoredData && isStranger.test(peer) && !loadShedding.admitsRequest();
+        return asksForStoredData && isUntrusted.test(peer) && !loadShedding.admitsRequest();
     }
 
     @Override

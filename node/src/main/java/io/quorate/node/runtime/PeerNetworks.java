@@ -40,7 +40,7 @@ final class PeerNetworks {
                     .withNames(config.identity().name(), "quorate")
                     .withDirectory(config.storage().basePath().resolve("net"));
             return new PeerNetwork(
-                    new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::shown),
+                    new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::active),
                     settings,
                     MessageCodec.within(Limits.of(genesis, scheme)),
                     unverified.of(UnverifiedMemory.Holder.PARTIAL_MESSAGES));

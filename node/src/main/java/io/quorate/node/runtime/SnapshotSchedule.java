@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tells when to make the next snapshot: once the chain has passed a multiple of the interval, but at most once a minute.
- * Not thread-safe.
+ * Decides when to create the next snapshot: once the chain has passed a multiple of the interval, but at most once a
+ * minute. Not thread-safe.
  */
 final class SnapshotSchedule {
     /** network.md, Snapshots, pruning: not more than once a minute. */
-    private static final long PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long MIN_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final int interval;
     private final LongSupplier nanoTime;
@@ -33,7 +33,7 @@ final class SnapshotSchedule {
             return false;
         }
         passed = multiple;
-        earliest = now + PAUSE_NANOS;
+        earliest = now + MIN_INTERVAL_NANOS;
         return true;
     }
 }

@@ -87,7 +87,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     public static StoppedNode open(LoadedChain loaded, Path basePath) {
         if (!BasePath.isIn(basePath)) {
             throw OperatorException.failure(
-                    basePath + " is no node's base path: name the --base-path of a stopped node");
+                    basePath + " is not a node's base path: pass the --base-path of a stopped node");
         }
         return Resources.open(resources -> new StoppedNode(loaded, basePath, resources));
     }

@@ -55,12 +55,13 @@ final class StoreOpener implements AutoCloseable {
                 staging.sealed().filter(snapshot -> snapshot.isAfter(height())).orElseGet(this::height);
         config.voting().haltHeight().ifPresent(halt -> {
             if (head.isAfter(halt)) {
-                throw OperatorException.failure("--halt-height " + halt + " is past: the chain is at height " + head
-                        + " here; give a greater one, or none");
+                throw OperatorException.failure("--halt-height " + halt + " has been passed: this node is at height "
+                        + head + "; raise or remove it");
             }
             if (fetches(head)) {
-                throw OperatorException.failure("--sync snapshot may fetch a state above --halt-height: start without"
-                        + " --halt-height until the snapshot is here, or use --sync blocks");
+                throw OperatorException.failure(
+                        "--sync snapshot may fetch a state above --halt-height: start without --halt-height until the"
+                                + " snapshot is restored, or use --sync blocks");
             }
         });
         if (head.equals(Height.ZERO) && !fetches(head)) {
@@ -101,7 +102,7 @@ final class StoreOpener implements AutoCloseable {
 
     private void installSealed() {
         staging.sealed().ifPresent(snapshot -> {
-            // The replica ran on after the seal. What it has reported as final must not be rolled back.
+            // The replica kept running after the seal. What it has reported as final must not be rolled back.
             if (snapshot.isAfter(height())) {
                 close();
                 staging.install();

@@ -38,14 +38,14 @@ record Termination(
     }
 
     void fail(Throwable cause) {
-        LOG.error("the node stops: {}", cause.getMessage(), cause);
+        LOG.error("stopping the node: {}", cause.getMessage(), cause);
         failure.complete(cause);
     }
 
     /** Fails without a stack trace, because the configuration is wrong. */
     void misconfigured(String reason) {
         if (failure.complete(OperatorException.failure(reason))) {
-            LOG.error("the node stops: {}", reason);
+            LOG.error("stopping the node: {}", reason);
         }
     }
 }

@@ -77,7 +77,7 @@ final class UnreachableBootnodes {
     /** Why the node must stop: no bootnode works, and it has neither a block nor a known peer. */
     Optional<String> fatalError(Genesis genesis, Height height, long knownPeers) {
         return reason().filter(reason -> height.equals(Height.ZERO) && knownPeers == 0)
-                .map(reason -> "no bootnode leads to chain " + genesis.name() + " ("
+                .map(reason -> "no usable bootnode for chain " + genesis.name() + " ("
                         + genesis.chain().shortHex() + "): correct --bootnodes or --chain; " + reason);
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Tells the network the validators of the current set, whose connections have slots of their own. */
+/** Tells the network the validators of the current set, whose connections have reserved slots. */
 record ValidatorSlots(Supplier<EpochSets> sets, Consumer<Set<PublicKey>> network) {
     /** Call when an epoch begins, and once at the start. */
     void onEpoch() {

@@ -111,7 +111,7 @@ final class Wiring {
     /**
      * Starts a node.
      *
-     * @param resources gets all that is opened; the caller closes it, also if this constructor fails
+     * @param resources collects everything that is opened; the caller closes it, also if this constructor fails
      */
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
@@ -292,7 +292,7 @@ final class Wiring {
         instruments.report(current);
         instruments.report(network.traffic());
         instruments.reportDropped(verifierPool.dropped(), inbox.dropped());
-        instruments.reportRepeated(verifierPool.repeated());
+        instruments.reportDuplicates(verifierPool.repeated());
     }
 
     private Retention.Demand retentionDemand() {

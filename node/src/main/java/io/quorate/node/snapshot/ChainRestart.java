@@ -35,7 +35,7 @@ import java.util.List;
  * crash leaves the base path without a store or with a whole one. Makes one plan or one store. Not thread-safe.
  */
 public final class ChainRestart implements AutoCloseable {
-    /** An interrupted restart begins anew, so it notes nothing. */
+    /** An interrupted restart starts over, so no progress is recorded. */
     private static final byte[] NO_PROGRESS = {};
 
     private final LoadedChain oldChain;
@@ -119,8 +119,9 @@ public final class ChainRestart implements AutoCloseable {
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = StoreRestorer.open(base, genesis.chain())) {
             if (!genesis.equals(successor(genesis.chain(), genesis.members(), inherit(genesis, restorer)))) {
-                throw OperatorException.failure("the new genesis has another state or other rules than follow from the"
-                        + " old chain: do not use it, and make it yourself with quorate restart plan");
+                throw OperatorException.failure(
+                        "the new genesis does not match the state or the rules of the old chain: do not use it, and "
+                                + "create it yourself with quorate restart plan");
             }
             new ChainSnapshots().derive(restorer, NO_PROGRESS);
             BlockStore.Commit first = oldChain.restartedAs(genesis).genesisBlock();

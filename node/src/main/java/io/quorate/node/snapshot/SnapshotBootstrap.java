@@ -33,7 +33,7 @@ public final class SnapshotBootstrap {
     private SnapshotBootstrap() {}
 
     /**
-     * Returns when a snapshot is sealed in the staging directory, or none can be had.
+     * Returns when a snapshot is sealed in the staging directory, or none is available.
      *
      * @param network not started yet; closed at the end
      * @throws OperatorException if the node cannot listen or write, or the thread is interrupted
@@ -66,7 +66,7 @@ public final class SnapshotBootstrap {
             }
             if (last instanceof SyncStatus.Following) {
                 LOG.warn(
-                        "no peer serves a whole snapshot{}",
+                        "no peer serves a complete snapshot{}",
                         genesis.restart().isEmpty() ? ": fetching all blocks instead" : "");
             }
         } catch (IOException e) {
@@ -82,7 +82,7 @@ public final class SnapshotBootstrap {
         }
     }
 
-    /** Ignores all that is meant for a replica. */
+    /** Ignores messages meant for a replica. */
     private record Listener(PeerRateLimiter limiter, SnapshotService service) implements PeerNetwork.Listener {
         @Override
         public void connected(PeerId peer, PeerInfo info) {}
@@ -101,7 +101,7 @@ public final class SnapshotBootstrap {
 
         @Override
         public void refused(FailedConnection connection) {
-            LOG.debug("no connection with {}: {}", connection.address(), connection.reason());
+            LOG.debug("failed connection with {}: {}", connection.address(), connection.reason());
         }
 
         @Override

@@ -45,9 +45,9 @@ import java.util.zip.CheckedOutputStream;
  * each after its length of 4 bytes. A length of 0 and a CRC32C of 8 bytes end the file.
  */
 public final class SnapshotFile {
-    private static final byte[] MARK = "quorate snapshot 2\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate snapshot 2\n".getBytes(StandardCharsets.US_ASCII);
 
-    private static final String GET_AGAIN = "it is damaged or of another chain, so get it again";
+    private static final String DOWNLOAD_ADVICE = "it is damaged or of another chain, so get it again";
 
     private SnapshotFile() {}
 
@@ -65,8 +65,8 @@ public final class SnapshotFile {
         BlockHeader header = head.block().header();
         if (store.finalization(header.height()).isEmpty()) {
             throw new StorageException("the newest block, " + header.height()
-                    + ", became final by the certificate of a later one: start the node for a moment, or take an older"
-                    + " snapshot");
+                    + ", was finalized by the certificate of a later one: start the node for a moment, or take an "
+                    + "older snapshot");
         }
         SnapshotProver prover = new SnapshotProver(store, genesis);
         Offer offer = prover.offer(head.block())
@@ -85,7 +85,7 @@ public final class SnapshotFile {
         try (StateView view = store.snapshot();
                 DataOutputStream out = new DataOutputStream(new CheckedOutputStream(
                         new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)), sum))) {
-            out.write(MARK);
+            out.write(MAGIC);
             write(out, proof);
             for (int level = 0; level < ChainSnapshots.LEVELS; level++) {
                 if (write(out, view, ChainSnapshots.level(level)) == 0) {
@@ -123,7 +123,7 @@ public final class SnapshotFile {
     /**
      * Verifies a file, and makes its state the store of a base path that has none.
      *
-     * @return the header of the block after which the state is
+     * @return the header of the snapshot's block
      * @throws IllegalArgumentException with the reason and advice, if the file is damaged or proves nothing
      */
     public static BlockHeader restore(Path file, LoadedChain chain, SnapshotVerifier verifier, BasePath base)
@@ -158,11 +158,11 @@ public final class SnapshotFile {
     }
 
     private static IllegalArgumentException damaged(String reason) {
-        return new IllegalArgumentException(reason + "; " + GET_AGAIN);
+        return new IllegalArgumentException(reason + "; " + DOWNLOAD_ADVICE);
     }
 
     private static Offer verifiedOffer(DataInputStream in, SnapshotVerifier verifier) throws IOException {
-        if (!Arrays.equals(in.readNBytes(MARK.length), MARK)) {
+        if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
             throw damaged("this is no snapshot of this version");
         }
         Reply proof = next(in).filter(Reply.class::isInstance)
@@ -177,11 +177,11 @@ public final class SnapshotFile {
 
     private static String advice(SnapshotVerifier.Problem problem, SnapshotVerifier verifier) {
         return switch (problem) {
-            case INVALID -> GET_AGAIN;
+            case INVALID -> DOWNLOAD_ADVICE;
             case OLDER -> "using it would undo final blocks: export a snapshot from a node that has the trusted block";
-            case CONFLICTING -> "one of them is of a fork: see quorate forensics";
+            case CONFLICTING -> "one of them is on a fork: see quorate forensics";
             case UNLINKED ->
-                "it is of a fork, or lacks the proof: ask for a file from quorate snapshot export --trusted "
+                "it is on a fork, or lacks the proof: ask for a file from quorate snapshot export --trusted "
                         + verifier.start().orElseThrow();
             case EXPIRED ->
                 "confirm the snapshot's block with operators that you trust, and give it as --trusted HEIGHT:ID";
@@ -210,9 +210,9 @@ public final class SnapshotFile {
             in.readFully(bytes);
             return length == 0 ? Optional.empty() : Optional.of(SnapshotContent.decode(bytes));
         } catch (EOFException e) {
-            throw new IllegalArgumentException("the file is cut off; " + GET_AGAIN, e);
+            throw new IllegalArgumentException("the file is truncated; " + DOWNLOAD_ADVICE, e);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(e.getMessage() + "; " + GET_AGAIN, e);
+            throw new IllegalArgumentException(e.getMessage() + "; " + DOWNLOAD_ADVICE, e);
         }
     }
 }

@@ -81,8 +81,8 @@ public final class SnapshotService implements AutoCloseable {
      * Creates the service. It must be closed before the store.
      *
      * @param outbound sends through {@code network}, and admits the replies
-     * @param onStatus told of each new status, on the service's thread
-     * @param onFatal told why the service has stopped; the node must stop too
+     * @param onStatus called with each new status, on the service's thread
+     * @param onFatal called when the service fails; the node must stop too
      */
     public SnapshotService(
             Setup setup,
@@ -195,12 +195,12 @@ public final class SnapshotService implements AutoCloseable {
         }
     }
 
-    /** The server only reads. So no error of it may let a peer stop the node. */
+    /** The server only reads, so its errors are not fatal: otherwise a peer could stop the node. */
     private void serving(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
-            LOG.debug("no snapshot was served: {}", e.getMessage(), e);
+            LOG.debug("could not serve a snapshot: {}", e.getMessage(), e);
         }
         oldest = server.oldest();
     }

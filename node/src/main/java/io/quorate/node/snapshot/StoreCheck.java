@@ -39,8 +39,8 @@ import java.util.function.Consumer;
 
 /**
  * Verifies everything in a node's store: the links between blocks, their transactions' signatures, results and
- * certificates, the way from genesis and from a trusted block to the newest certificate, and each entry of the state against the root in the
- * newest block. Used once.
+ * certificates, the proof chain from genesis and from a trusted block to the newest certificate, and each entry of the
+ * state against the root in the newest block. Used once.
  */
 public final class StoreCheck {
     private final RocksBlockStore store;
@@ -52,21 +52,21 @@ public final class StoreCheck {
     private long transactions;
     private long certificates;
 
-    /** How far a check is. The steps of the state are entries, and their number is not known before. */
+    /** The progress of a check. For the state it counts entries, whose total is unknown in advance. */
     public record Progress(String what, long done, Optional<Long> of) {}
 
     /**
-     * What was found to be right.
+     * The result of a successful check.
      *
      * @param proven the last block that is proven final. A crash may have lost the certificate of those above it
      */
     public record Report(Height from, Height to, Height proven, long transactions, long certificates, long entries) {}
 
-    /** The first thing that is wrong. */
-    public static final class WrongException extends Exception {
+    /** The first inconsistency found. */
+    public static final class InconsistencyException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        WrongException(String message) {
+        InconsistencyException(String message) {
             super(message);
         }
     }
@@ -84,8 +84,8 @@ public final class StoreCheck {
      * Verifies a store that has blocks.
      *
      * @param trusted a block that the caller has found in the store
-     * @param progress told after each block and each part of the state
-     * @throws WrongException at the first thing that is wrong
+     * @param progress called after each block and each part of the state
+     * @throws InconsistencyException at the first inconsistency
      * @throws io.quorate.protocol.port.StorageException if the store can't be read
      */
     public static Report run(
@@ -94,12 +94,12 @@ public final class StoreCheck {
             SignatureScheme votes,
             Optional<Pin> trusted,
             Consumer<Progress> progress)
-            throws WrongException {
+            throws InconsistencyException {
         return new StoreCheck(store, chain, votes, progress).run(trusted);
     }
 
-    private Report run(Optional<Pin> trusted) throws WrongException {
-        Head head = store.head().orElseThrow(() -> new WrongException("there is no block"));
+    private Report run(Optional<Pin> trusted) throws InconsistencyException {
+        Head head = store.head().orElseThrow(() -> new InconsistencyException("there is no block"));
         store.verifyChecksums();
         Height to = head.block().height();
         Height from = store.oldest();
@@ -119,20 +119,21 @@ public final class StoreCheck {
             progress.accept(new Progress(
                     "blocks", height.number() - from.number() + 1, Optional.of(to.number() - from.number() + 1)));
         }
-        return new Report(from, to, checkWay(from, to, trusted), transactions, certificates, entries(head.block()));
+        return new Report(
+                from, to, checkProofChain(from, to, trusted), transactions, certificates, entries(head.block()));
     }
 
-    private Block block(Height height) throws WrongException {
-        return store.block(height).orElseThrow(() -> new WrongException("block " + height + " is missing"));
+    private Block block(Height height) throws InconsistencyException {
+        return store.block(height).orElseThrow(() -> new InconsistencyException("block " + height + " is missing"));
     }
 
-    private static void require(boolean right, Block block, String otherwise) throws WrongException {
-        if (!right) {
-            throw new WrongException(block + " " + otherwise);
+    private static void require(boolean valid, Block block, String otherwise) throws InconsistencyException {
+        if (!valid) {
+            throw new InconsistencyException(block + " " + otherwise);
         }
     }
 
-    private void check(Block block) throws WrongException {
+    private void check(Block block) throws InconsistencyException {
         Height height = block.height();
         if (height.equals(Height.ZERO)) {
             return; // it is known from genesis, and nobody signed it
@@ -142,7 +143,7 @@ public final class StoreCheck {
                 verdict instanceof Verdict.Accepted<CheckedBlock> accepted
                         && accepted.verified().value().isGood(),
                 block,
-                "holds a transaction that is not well signed, or does not match its header");
+                "holds a transaction with an invalid signature, or does not match its header");
         transactions += block.transactions().size();
         Optional<List<TransactionResult>> results = store.results(height);
         require(
@@ -150,7 +151,7 @@ public final class StoreCheck {
                                 .equals(block.header().resultsRoot()))
                         .orElseGet(() -> cameWithSnapshot(block)),
                 block,
-                "has other results than its header says");
+                "has results that do not match its header");
         Optional<Certificate> finalization = store.finalization(height);
         if (finalization.isPresent()) {
             check(block, finalization.get());
@@ -162,7 +163,7 @@ public final class StoreCheck {
         return store.origin().stream().anyMatch(step -> step.header().equals(block.header()));
     }
 
-    private void check(Block block, Certificate finalization) throws WrongException {
+    private void check(Block block, Certificate finalization) throws InconsistencyException {
         if (store.epoch(finalization.round().epoch()).isEmpty() && cameWithSnapshot(block)) {
             // The snapshot's block ended its epoch. Only the snapshot's proof has the validators of that epoch.
             require(
@@ -171,13 +172,13 @@ public final class StoreCheck {
                                             && step.certificate().equals(finalization))
                             && problem(store.origin()).isEmpty(),
                     block,
-                    "has a finalization that is not valid");
+                    "has an invalid finalization certificate");
             certificates++;
             return;
         }
         EpochStart epoch = store.epoch(finalization.round().epoch())
-                .orElseThrow(
-                        () -> new WrongException(block + " was finalized by an epoch whose validators are missing"));
+                .orElseThrow(() ->
+                        new InconsistencyException(block + " was finalized by an epoch whose validators are missing"));
         EpochSets sets = EpochSets.of(epoch.epoch(), epoch.set());
         require(
                 finalization.kind() == VoteKind.FINALIZE
@@ -185,32 +186,32 @@ public final class StoreCheck {
                         && block.header().validators().equals(epoch.set().hash())
                         && verifier.certificate(finalization, sets) instanceof Verdict.Accepted<Certificate>,
                 block,
-                "has a finalization that is not valid");
+                "has an invalid finalization certificate");
         certificates++;
     }
 
     /** Finds the last block that is trusted or certified, and verifies it. Its hash proves the blocks below it. */
-    private Height checkWay(Height from, Height to, Optional<Pin> trusted) throws WrongException {
+    private Height checkProofChain(Height from, Height to, Optional<Pin> trusted) throws InconsistencyException {
         for (long number = to.number(); number >= from.number(); number--) {
             Block block = block(new Height(number));
             if (number == 0 || trusted.filter(pin -> pin.is(block.header())).isPresent()) {
                 return block.height();
             }
             if (store.finalization(block.height()).isPresent()) {
-                checkWay(block, trusted);
+                checkProofChain(block, trusted);
                 return block.height();
             }
         }
-        throw new WrongException("no block has a finalization");
+        throw new InconsistencyException("no block has a finalization");
     }
 
-    private void checkWay(Block block, Optional<Pin> trusted) throws WrongException {
+    private void checkProofChain(Block block, Optional<Pin> trusted) throws InconsistencyException {
         SnapshotProver prover = new SnapshotProver(store, genesis);
         Optional<SnapshotContent.Reply> proof;
         try {
             proof = prover.offer(block).map(offer -> prover.prove(offer, trusted.map(Pin::height)));
         } catch (IllegalStateException | NoSuchElementException e) {
-            throw new WrongException("the stored epochs do not lead to " + block + ": " + e.getMessage());
+            throw new InconsistencyException("the stored epochs do not lead to " + block + ": " + e.getMessage());
         }
         if (proof.isEmpty()) {
             throw OperatorException.failure("the validators changed too often to verify " + block
@@ -219,7 +220,7 @@ public final class StoreCheck {
         Optional<SnapshotVerifier.Rejection> rejection = new SnapshotVerifier(genesis, votes, Optional.empty(), trusted)
                 .verify(proof.get(), block.header().time());
         if (rejection.isPresent()) {
-            throw new WrongException(rejection.get().reason());
+            throw new InconsistencyException(rejection.get().reason());
         }
     }
 
@@ -229,7 +230,7 @@ public final class StoreCheck {
                 .map(Outcome.Refused::reason);
     }
 
-    private long entries(Block head) throws WrongException {
+    private long entries(Block head) throws InconsistencyException {
         long count = 0;
         long missing = StateAudit.MISSING_AT_START;
         try (StateView view = store.snapshot()) {
@@ -246,13 +247,13 @@ public final class StoreCheck {
             missing += found[1];
         }
         if (missing != 0) {
-            throw new WrongException("the state after " + head + " lacks entries");
+            throw new InconsistencyException("the state after " + head + " lacks entries");
         }
         return count;
     }
 
     /** Checks the entries of a range; returns their number, and the change of the number of missing ones. */
-    private long[] check(StateView view, Block head, StateRange range, long before) throws WrongException {
+    private long[] check(StateView view, Block head, StateRange range, long before) throws InconsistencyException {
         long count = 0;
         long missing = 0;
         byte[] from = range.from();
@@ -267,7 +268,8 @@ public final class StoreCheck {
                             entry.key(),
                             entry.value());
                 } catch (IllegalArgumentException e) {
-                    throw new WrongException("the state differs from the root in " + head + ": " + e.getMessage());
+                    throw new InconsistencyException(
+                            "the state differs from the root in " + head + ": " + e.getMessage());
                 }
                 count++;
             }

@@ -281,8 +281,8 @@ class NodeConfigTest {
                 .isTrue();
         assertThatThrownBy(() -> config(Map.of("reserved-only", "true")))
                 .isInstanceOf(OperatorException.class)
-                .hasMessage("--reserved-only: without reserved nodes this node would be alone: name them with"
-                        + " --reserved-nodes");
+                .hasMessage("--reserved-only: without reserved nodes this node would have no peers: list them with "
+                        + "--reserved-nodes");
     }
 
     @Test

@@ -141,7 +141,7 @@ class SettingsTest {
         Optional<Path> file = toml("port = 1\nname = ?\n");
 
         assertThatThrownBy(() -> settings(file, Map.of(), Map.of()))
-                .hasMessageContaining("is not good TOML: ")
+                .hasMessageContaining("is not valid TOML: ")
                 .hasMessageContaining("(line 2, column ")
                 .hasMessageNotContaining("\n");
     }
@@ -155,7 +155,7 @@ class SettingsTest {
     @Test
     void basePathAndTmpExcludeEachOtherInOneLayer() {
         assertThatThrownBy(() -> settings(Optional.empty(), Map.of(), Map.of("tmp", "true", "base-path", "/x")))
-                .hasMessage("--base-path and --tmp contradict each other: give one of them");
+                .hasMessage("--base-path and --tmp are mutually exclusive: use only one");
     }
 
     @Test

@@ -42,7 +42,7 @@ class ValidatorKeyringTest {
     @Test
     void theSetNamesTheKeyThatVotes() {
         ValidatorKeyring keyring = open();
-        PublicKey first = key(keyring.shown());
+        PublicKey first = key(keyring.active());
 
         PublicKey next = key(keyring.next());
 
@@ -53,13 +53,13 @@ class ValidatorKeyringTest {
         assertThat(keyring.begin(naming(first))).isFalse();
         assertThat(key(keyring.in(naming(first)))).isEqualTo(first);
         assertThat(keyring.begin(naming(next))).isTrue();
-        assertThat(key(keyring.shown())).isEqualTo(next);
+        assertThat(key(keyring.active())).isEqualTo(next);
         assertThat(keyring.begin(naming(next))).isFalse();
     }
 
     @Test
     void aRestartAtAnyMomentFindsTheKeyOfEachEpoch() {
-        PublicKey first = key(open().shown());
+        PublicKey first = key(open().active());
         PublicKey next = key(open().next());
 
         assertThat(key(open().in(naming(first)))).isEqualTo(first);
@@ -67,7 +67,7 @@ class ValidatorKeyringTest {
         assertThat(open().begin(naming(next))).isTrue();
 
         ValidatorKeyring later = open();
-        assertThat(key(later.shown())).isEqualTo(next);
+        assertThat(key(later.active())).isEqualTo(next);
         assertThat(key(later.in(naming(first)))).as("after a power failure").isEqualTo(first);
         assertThat(later.begin(naming(next))).isFalse();
         assertThat(key(later.next())).as("the next rotation").isNotIn(first, next);

@@ -148,8 +148,8 @@ class HealthMonitorTest {
         advance(11);
         check(6);
 
-        String expected = "no block became final for 11 s at height 6: view 1/9 waits for notarize votes of charlie,"
-                + " dave (2 of 3 power); not connected: dave";
+        String expected = "no block finalized for 11 s at height 6: view 1/9 waits for notarize votes of charlie, dave "
+                + "(2 of 3 power); not connected: dave";
         assertThat(health.reason())
                 .contains(expected.replace("1/9", Round.of(1, 9).toString()));
         assertThat(log.lines()).containsExactly(health.reason().orElseThrow());
@@ -214,16 +214,16 @@ class HealthMonitorTest {
 
     @Test
     void peersThatHaveJustConnectedGetTimeToSendBlocks() {
-        assertThat(reasonAmong(7)).startsWith("no block became final");
+        assertThat(reasonAmong(7)).startsWith("no block finalized");
 
         health = node.check(at(7, VOTES, Optional.empty()), List.of(peerAt(900, Optional.of("bob"))));
-        assertThat(health.reason()).contains("this node is behind its peers, which say that they are at height 900");
+        assertThat(health.reason()).contains("this node is behind its peers, which report height 900");
         assertThat(health.progress()).isEqualTo(Progress.BEHIND);
     }
 
     @Test
     void noStrangerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
-        assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block became final");
+        assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block finalized");
     }
 
     @Test
@@ -231,7 +231,7 @@ class HealthMonitorTest {
         PeerSummary stranger = peerAt(900, Optional.empty());
 
         assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), peerAt(900, Optional.of("dave")), stranger, stranger))
-                .startsWith("no block became final");
+                .startsWith("no block finalized");
     }
 
     @Test
@@ -251,7 +251,7 @@ class HealthMonitorTest {
         advance(11);
         health = node.check(at(6, VOTES, Optional.empty()), List.of(peer("bob"), cut));
 
-        assertThat(health.reason().orElseThrow()).endsWith("connected, but silent: charlie; not connected: dave");
+        assertThat(health.reason().orElseThrow()).endsWith("unresponsive: charlie; not connected: dave");
     }
 
     @Test
@@ -311,7 +311,7 @@ class HealthMonitorTest {
         advance(11);
         check(6, VOTES, Optional.of(100_000L));
 
-        assertThat(health.reason().orElseThrow()).contains("peers say that they are at height 100000");
+        assertThat(health.reason().orElseThrow()).contains("peers report height 100000");
     }
 
     /** A node that has just caught up with a halted chain has seen its height change a moment ago. */
@@ -325,7 +325,7 @@ class HealthMonitorTest {
         check(500);
 
         assertThat(health.progress()).isNotEqualTo(Progress.FINALIZING);
-        assertThat(health.reason().orElseThrow()).startsWith("no block became final for 100 s at height 500");
+        assertThat(health.reason().orElseThrow()).startsWith("no block finalized for 100 s at height 500");
 
         ageMillis = 40;
         check(501);
@@ -352,12 +352,12 @@ class HealthMonitorTest {
         PeerSummary liar = peerAt(900, Optional.of("dave"));
 
         assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), liar, liar, liar))
-                .startsWith("no block became final");
+                .startsWith("no block finalized");
     }
 
     @Test
     void aHaltIsOverAsSoonAsSomebodyAsksAfterANewBlock() {
-        assertThat(reasonAmong(7)).startsWith("no block became final");
+        assertThat(reasonAmong(7)).startsWith("no block finalized");
 
         health = node.check(at(7, VOTES, Optional.empty()), List.of());
         assertThat(health.reason()).isPresent();
@@ -378,7 +378,7 @@ class HealthMonitorTest {
     void aNodeThatStartsOnAHaltedChainCountsFromItsLastBlock() {
         ageMillis = 43_000;
 
-        assertThat(reasonAmong(7)).startsWith("no block became final for 43 s");
+        assertThat(reasonAmong(7)).startsWith("no block finalized for 43 s");
     }
 
     @Test

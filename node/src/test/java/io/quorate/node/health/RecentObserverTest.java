@@ -113,7 +113,7 @@ class RecentObserverTest {
 
     @Test
     void theNumberOfRecordedEventsIsLimited() {
-        for (int i = 0; i < 3 * RecentObserver.EVENTS; i++) {
+        for (int i = 0; i < 3 * RecentObserver.MAX_EVENTS; i++) {
             observer.entered(Round.of(1, i + 1), validator(0), Optional.empty());
             observer.proposed(Round.of(1, i + 1), new ValidatorIndex(1), EmptyBlocks.at(i % 1_000));
         }
@@ -122,11 +122,12 @@ class RecentObserverTest {
             finish(Round.of(1, height), EmptyBlocks.at(height));
         }
         RecentViews recentViews = observer.recent(Integer.MAX_VALUE);
-        assertThat(recentViews.rounds()).hasSizeBetween(RecentObserver.EVENTS / 2 - 1, RecentObserver.EVENTS / 2);
-        assertThat(recentViews.blocks()).hasSize(RecentObserver.BLOCKS);
+        assertThat(recentViews.rounds())
+                .hasSizeBetween(RecentObserver.MAX_EVENTS / 2 - 1, RecentObserver.MAX_EVENTS / 2);
+        assertThat(recentViews.blocks()).hasSize(RecentObserver.MAX_BLOCKS);
         assertThat(recentViews.blocks().get(0).latency()).isPresent();
         // A forgotten proposal has no latency.
-        assertThat(recentViews.blocks().get(RecentObserver.BLOCKS - 1).latency())
+        assertThat(recentViews.blocks().get(RecentObserver.MAX_BLOCKS - 1).latency())
                 .isEmpty();
     }
 

@@ -47,8 +47,9 @@ class LogObserverTest {
         finalized(event(
                 EpochEnd.VALIDATOR_KEPT, Map.of("account", "ab", "name", "alice", "power", "95", "reason", "jailed")));
         assertThat(log.lines())
-                .containsExactly("block 7: alice is the last validator and STAYS IN THE SET although it is jailed: an"
-                        + " empty set could finalize nothing. Bring in other validators (quorate validator join)");
+                .containsExactly(
+                        "block 7: alice is the last validator and STAYS IN THE SET although it is jailed: an empty "
+                                + "set could finalize nothing. Add other validators (quorate validator join)");
     }
 
     @Test
@@ -87,5 +88,14 @@ class LogObserverTest {
                 event(EpochEnd.EPOCH_ENDED, Map.of("epoch", "1", "joined", "1", "left", "0")),
                 event("validator.joined", Map.of("name", "eve")));
         assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aChangeOfTheSetNamesTheValidators() {
+        assertThat(LogObserver.setChanges(List.of(
+                        event(EpochEnd.LEFT, Map.of("name", "org-e")),
+                        event(EpochEnd.JOINED, Map.of("name", "", "account", "ab")),
+                        event(EpochEnd.EPOCH_ENDED, Map.of()))))
+                .isEqualTo("removed org-e, added ab");
     }
 }

@@ -32,30 +32,30 @@ class RefusalLogTest {
     @Test
     void connectionsClosedWithoutDataAreNotLogged() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(log.isNews(
+            assertThat(log.shouldWarn(
                             new FailedConnection("/ip4/192.0.2.1/tcp/1", true, FailedConnection.Kind.MUTE, "closed")))
                     .isFalse();
         }
         advance(120);
-        assertThat(log.leftOut()).isEmpty();
+        assertThat(log.suppressed()).isEmpty();
     }
 
     @Test
     void anAddressIsLoggedOnceInFiveMinutesWhateverItsPort() {
-        assertThat(log.isNews(from("192.0.2.1", 1))).isTrue();
-        assertThat(log.isNews(from("192.0.2.1", 2))).isFalse();
-        assertThat(log.isNews(from("192.0.2.2", 1))).as("another address").isTrue();
+        assertThat(log.shouldWarn(from("192.0.2.1", 1))).isTrue();
+        assertThat(log.shouldWarn(from("192.0.2.1", 2))).isFalse();
+        assertThat(log.shouldWarn(from("192.0.2.2", 1))).as("another address").isTrue();
         advance(299);
-        assertThat(log.isNews(from("192.0.2.1", 3))).isFalse();
+        assertThat(log.shouldWarn(from("192.0.2.1", 3))).isFalse();
         advance(1);
-        assertThat(log.isNews(from("192.0.2.1", 4))).isTrue();
+        assertThat(log.shouldWarn(from("192.0.2.1", 4))).isTrue();
     }
 
     @Test
     void atMostThreeReasonsPerAddressAreLogged() {
         int logged = 0;
         for (char way = 'a'; way <= 'z'; way++) {
-            logged += log.isNews(from("192.0.2.1", 1, "way " + way)) ? 1 : 0;
+            logged += log.shouldWarn(from("192.0.2.1", 1, "way " + way)) ? 1 : 0;
         }
         assertThat(logged).isEqualTo(3);
     }
@@ -64,39 +64,39 @@ class RefusalLogTest {
     void manyAddressesGetTenLinesAMinuteAndASummary() {
         int logged = 0;
         for (int i = 0; i < 5_000; i++) {
-            logged += log.isNews(from("10.0." + i / 250 + "." + i % 250, 1)) ? 1 : 0;
+            logged += log.shouldWarn(from("10.0." + i / 250 + "." + i % 250, 1)) ? 1 : 0;
         }
         assertThat(logged).isEqualTo(RefusalLog.MAX_PER_MINUTE);
-        assertThat(log.leftOut()).as("the minute is not over").isEmpty();
+        assertThat(log.suppressed()).as("the minute is not over").isEmpty();
 
         advance(60);
-        assertThat(log.leftOut()).hasValueSatisfying(line -> assertThat(line).startsWith("4990 more connections"));
-        assertThat(log.leftOut()).as("the summary is logged once").isEmpty();
-        assertThat(log.isNews(from("192.0.2.1", 1))).as("the next minute").isTrue();
+        assertThat(log.suppressed()).hasValueSatisfying(line -> assertThat(line).startsWith("4990 more connections"));
+        assertThat(log.suppressed()).as("the summary is logged once").isEmpty();
+        assertThat(log.shouldWarn(from("192.0.2.1", 1))).as("the next minute").isTrue();
     }
 
     @Test
     void aFailedDialIsLoggedOncePerReasonAndFiveMinutes() {
-        assertThat(log.isNews(dialled("these are different chains"))).isTrue();
-        assertThat(log.isNews(dialled("expected peer a but found b"))).isTrue();
-        assertThat(log.isNews(dialled("these are different chains"))).isFalse();
+        assertThat(log.shouldWarn(dialled("these are different chains"))).isTrue();
+        assertThat(log.shouldWarn(dialled("expected peer a but found b"))).isTrue();
+        assertThat(log.shouldWarn(dialled("these are different chains"))).isFalse();
         advance(300);
-        assertThat(log.isNews(dialled("these are different chains"))).isTrue();
+        assertThat(log.shouldWarn(dialled("these are different chains"))).isTrue();
         advance(60);
-        assertThat(log.leftOut()).as("retries are not counted").isEmpty();
+        assertThat(log.suppressed()).as("retries are not counted").isEmpty();
     }
 
     @Test
     void numbersInAReasonAreIgnored() {
-        assertThat(log.isNews(dialled("banned for 58 s more"))).isTrue();
-        assertThat(log.isNews(dialled("banned for 28 s more"))).isFalse();
+        assertThat(log.shouldWarn(dialled("banned for 58 s more"))).isTrue();
+        assertThat(log.shouldWarn(dialled("banned for 28 s more"))).isFalse();
     }
 
     @Test
     void inboundFailuresDoNotSuppressFailedDials() {
         for (int i = 0; i < 5_000; i++) {
-            log.isNews(from("10.0." + i / 250 + "." + i % 250, 1));
+            log.shouldWarn(from("10.0." + i / 250 + "." + i % 250, 1));
         }
-        assertThat(log.isNews(dialled("these are different chains"))).isTrue();
+        assertThat(log.shouldWarn(dialled("these are different chains"))).isTrue();
     }
 }

@@ -19,10 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** consensus.md, Powers and quorums: the line that a node logs when it starts. */
 class ToleranceTest {
-    private static final String NO_LIAR =
-            "no liar is tolerated: one validator that breaks the rules may halt or split the chain;"
-                    + " four equal validators tolerate one";
-
     private static ValidatorSet set(String powers) {
         List<Validator> validators = new ArrayList<>();
         for (String power : powers.split(" ", -1)) {
@@ -41,27 +37,30 @@ class ToleranceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1           | nothing becomes final without alice (power 1 of 1), and
-            1 1         | nothing becomes final without alice (power 1 of 2) and bob (power 1 of 2), and
-            40 20 20 20 | nothing becomes final without alice (power 40 of 100), and
-            10 1 1      | nothing becomes final without alice (power 10 of 12), and
-            1 1 1       | any 1 of these validators may crash, but
-            34 33 33    | nothing becomes final without alice (power 34 of 100), and
+            1           | 0, as there is no quorum without alice (power 1 of 1)
+            1 1         | 0, as there is no quorum without alice (power 1 of 2) and bob (power 1 of 2)
+            40 20 20 20 | 0, as there is no quorum without alice (power 40 of 100)
+            10 1 1      | 0, as there is no quorum without alice (power 10 of 12)
+            1 1 1       | 1
+            34 33 33    | 0, as there is no quorum without alice (power 34 of 100)
             """)
-    void aSetThatToleratesNoLiarCausesAWarning(String powers, String crashes) {
-        assertThat(text(powers)).isEqualTo(crashes + " " + NO_LIAR);
-        assertThat(Tolerance.of(set(powers)).isPoor()).isTrue();
+    void aSetThatToleratesNoByzantineFaultCausesAWarning(String powers, String crashes) {
+        assertThat(text(powers))
+                .startsWith("Byzantine faults tolerated: 0 of ")
+                .contains("can halt or fork the chain")
+                .endsWith("; crash faults tolerated: " + crashes);
+        assertThat(Tolerance.of(set(powers)).toleratesNoByzantineFault()).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 1 1 1     | any 1 of these validators may crash, or any 1 of them lie
-            1 1 1 1 1   | any 1 of these validators may crash, or any 1 of them lie
-            1 1 1 1 1 1 | any 2 of these validators may crash, or any 1 of them lie
+            1 1 1 1     | Byzantine faults tolerated: 1 of 4 validators; crash faults tolerated: 1
+            1 1 1 1 1   | Byzantine faults tolerated: 1 of 5 validators; crash faults tolerated: 1
+            1 1 1 1 1 1 | Byzantine faults tolerated: 1 of 6 validators; crash faults tolerated: 2
             """)
-    void theLineContainsTheNumberOfToleratedLiars(String powers, String line) {
+    void theLineContainsTheNumberOfToleratedByzantineFaults(String powers, String line) {
         assertThat(text(powers)).isEqualTo(line);
-        assertThat(Tolerance.of(set(powers)).isPoor()).isFalse();
+        assertThat(Tolerance.of(set(powers)).toleratesNoByzantineFault()).isFalse();
     }
 
     /** Compares the numbers with an exhaustive check of all subsets. */
@@ -72,7 +71,7 @@ class ToleranceTest {
                 Arrays.stream(powers.split(" ", -1)).mapToLong(Long::parseLong).toArray();
         long total = Arrays.stream(units).sum();
         int crashes = units.length;
-        int liars = units.length;
+        int byzantine = units.length;
         for (int subset = 1; subset < (1 << units.length); subset++) {
             long power = 0;
             for (int i = 0; i < units.length; i++) {
@@ -80,9 +79,11 @@ class ToleranceTest {
             }
             int fewer = Integer.bitCount(subset) - 1;
             crashes = 3 * (total - power) >= 2 * total ? crashes : Math.min(crashes, fewer);
-            liars = 3 * power < total ? liars : Math.min(liars, fewer);
+            byzantine = 3 * power < total ? byzantine : Math.min(byzantine, fewer);
         }
         Tolerance tolerance = Tolerance.of(set(powers));
-        assertThat(List.of(tolerance.crashes(), tolerance.liars())).as(powers).containsExactly(crashes, liars);
+        assertThat(List.of(tolerance.crashes(), tolerance.byzantine()))
+                .as(powers)
+                .containsExactly(crashes, byzantine);
     }
 }

@@ -20,8 +20,8 @@ public class InstrumentationTest {
     @Test
     void theNumberOfDuplicatesIsAddedAsADifference() {
         try (Instrumentation instruments = instruments()) {
-            instruments.reportRepeated(3);
-            instruments.reportRepeated(5);
+            instruments.reportDuplicates(3);
+            instruments.reportDuplicates(5);
             assertThat(instruments.metrics().scrape()).contains("gossip_duplicates_total 5.0");
         }
     }

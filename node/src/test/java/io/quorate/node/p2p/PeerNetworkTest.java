@@ -120,7 +120,7 @@ class PeerNetworkTest {
             assertThatThrownBy(() -> TestPeer.start(
                             2, config -> TestPeer.config(alice.network().port())))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("port " + alice.network().port() + " is taken: choose another with --port");
+                    .hasMessage("port " + alice.network().port() + " is in use: choose another with --port");
         }
     }
 }

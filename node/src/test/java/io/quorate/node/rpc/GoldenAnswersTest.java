@@ -231,7 +231,7 @@ class GoldenAnswersTest {
         call("consensus.quorum", "[]");
         call("consensus.quorum", "[10]");
         call("consensus.health", "[]");
-        rpc.node.becomeUnhealthy("no block became final for 30 s");
+        rpc.node.becomeUnhealthy("no block finalized for 30 s");
         rpc.node.startCatchUp(1_000);
         call("consensus.health", "[]");
         call("consensus.state", "[]");

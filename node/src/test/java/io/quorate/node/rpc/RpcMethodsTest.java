@@ -525,10 +525,10 @@ class RpcMethodsTest {
         assertThat(healthy.get("connectedPower").intValue()).isEqualTo(1);
         assertThat(healthy.get("quorumConnected").booleanValue()).isFalse();
         assertThat(healthy.get("notConnected").findValuesAsText("name")).containsExactly("alice", "charlie");
-        rpc.node.becomeUnhealthy("no block became final for 30 s");
+        rpc.node.becomeUnhealthy("no block finalized for 30 s");
         JsonNode unhealthy = rpc.result("consensus.health", "[]");
         assertThat(unhealthy.get("healthy").booleanValue()).isFalse();
-        assertThat(unhealthy.get("reason").textValue()).isEqualTo("no block became final for 30 s");
+        assertThat(unhealthy.get("reason").textValue()).isEqualTo("no block finalized for 30 s");
         assertThat(unhealthy.get("waitingFor").textValue()).isEqualTo("notarize votes of alice (1 of 2 power)");
     }
 

@@ -50,6 +50,6 @@ class HaltedNodeTest {
         }
         assertThatThrownBy(() -> start(3))
                 .isInstanceOf(OperatorException.class)
-                .hasMessage("--halt-height 3 is past: the chain is at height 4 here; give a greater one, or none");
+                .hasMessage("--halt-height 3 has been passed: this node is at height 4; raise or remove it");
     }
 }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** network.md, Snapshots, pruning: the node makes snapshots and removes old blocks by itself. */
 class ScheduledMaintenanceTest {
-    private static final int KEPT = NodeConfig.Storage.LEAST_KEPT;
+    private static final int KEPT = NodeConfig.Storage.MIN_KEPT;
     private static final int BLOCKS = KEPT + Maintenance.MIN_SURPLUS + 50;
 
     @TempDir
@@ -100,7 +100,7 @@ class ScheduledMaintenanceTest {
                 Maintenance maintenance = new Maintenance(
                         store, new Snapshots(base, store, genesis.chain()), durable, genesis, settings)) {
 
-            for (int call = 0; call <= Maintenance.PAUSE; call++) {
+            for (int call = 0; call <= Maintenance.RETRY_TICKS; call++) {
                 maintenance.startDue(demand(durable.get(), false));
                 // Tasks run in order, so this one ends after the one that was started.
                 maintenance.removeOld(BLOCKS).get(1, TimeUnit.MINUTES);

@@ -276,7 +276,7 @@ class StateRecoveryTest {
             commit(store, Hash.ZERO, StateChanges.NONE);
         }
 
-        assertRefused("its state is not that after block 3");
+        assertRefused("its state does not match the root of block 3");
     }
 
     @Test

@@ -60,7 +60,7 @@ class StoppedNodeTest {
         assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(Chains.load("local")), base))
                 .hasMessageContaining("holds chain");
         assertThatThrownBy(() -> StoppedNode.open(LoadedChain.of(config.genesis()), directory.resolve("none")))
-                .hasMessageContaining("no node's base path");
+                .hasMessageContaining("not a node's base path");
         assertThat(directory.resolve("none")).doesNotExist();
     }
 }

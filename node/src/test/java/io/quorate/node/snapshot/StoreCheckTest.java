@@ -50,7 +50,8 @@ class StoreCheckTest {
     @TempDir
     Path directory;
 
-    private static StoreCheck.Report check(RocksBlockStore store, Genesis genesis) throws StoreCheck.WrongException {
+    private static StoreCheck.Report check(RocksBlockStore store, Genesis genesis)
+            throws StoreCheck.InconsistencyException {
         return StoreCheck.run(
                 store, LoadedChain.of(genesis), SignatureSchemes.ed25519(), Optional.empty(), progress -> {});
     }
@@ -117,7 +118,7 @@ class StoreCheckTest {
             commit(store, MerkleTree.root(List.of()), changed(store));
             assertThatThrownBy(() -> check(store, genesis)).hasMessageContaining("the state differs from the root");
             commit(store, Sha256.hash(new byte[] {1}), StateChanges.NONE);
-            assertThatThrownBy(() -> check(store, genesis)).hasMessageContaining("other results");
+            assertThatThrownBy(() -> check(store, genesis)).hasMessageContaining("results that do not match");
         }
     }
 

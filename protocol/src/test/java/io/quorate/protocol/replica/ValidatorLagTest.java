@@ -2,7 +2,7 @@ package io.quorate.protocol.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockId;
@@ -34,7 +34,7 @@ class ValidatorLagTest {
     }
 
     private static Subject notarize(long view) {
-        return Subject.notarize(Round.of(1, view), new View(0), new BlockId(Hash.ZERO));
+        return Subject.notarize(Round.of(1, view), new View(0), new BlockId(Sha256.hash(new byte[1])));
     }
 
     @Test

@@ -65,7 +65,7 @@ final class EventRecords {
             }
             return events;
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("events are cut off", e);
+            throw new IllegalArgumentException("events are truncated", e);
         }
     }
 

@@ -2,12 +2,12 @@ package io.quorate.storage.blocks;
 
 import java.util.Optional;
 
-/** Shows other threads which write the replica's thread is waiting for. One thread writes; any thread may ask. */
+/** Shows other threads which write the replica's thread is waiting for. One thread writes; any thread may read. */
 public final class PendingWrite {
     /**
      * A write or sync that has not returned yet.
      *
-     * @param sequence tells it from the next one
+     * @param sequence distinguishes it from the next one
      * @param target what it writes to, such as "the database"
      */
     public record Write(long sequence, String target) {}

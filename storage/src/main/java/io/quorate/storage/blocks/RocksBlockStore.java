@@ -65,10 +65,10 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /** No key of a column whose keys are hashes is greater. */
     private static final byte[] LAST_HASH = lastHash();
 
-    /** Number of old blocks that are removed in one write batch. */
-    private static final int REMOVAL_BATCH = 64;
+    /** Number of blocks pruned in one write batch. */
+    private static final int PRUNE_BATCH = 64;
 
-    /** Number of blocks that are not final and are read at a time. */
+    /** Number of unfinalized blocks read at a time. */
     private static final int UNFINAL_PAGE = 64;
 
     private static final String WRITE_TARGET = "the database";
@@ -89,13 +89,13 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     private boolean unsynced;
     private Consumer<Commit> listener = commit -> {};
 
-    /** Below this height, the space of removed blocks is free. */
+    /** The space of pruned blocks has been reclaimed below this height. */
     private Height reclaimed;
 
     private volatile Optional<Removed> unreclaimed;
 
-    /** Blocks below a height are removed. Their space can be freed once no view of the database sees them. */
-    private record Removed(Height below, BooleanSupplier unseen) {}
+    /** Pruned blocks whose space can be reclaimed once no database snapshot references them. */
+    private record Removed(Height below, BooleanSupplier unreferenced) {}
 
     /** @param checked the same store as it was read before, whose state need not be recovered again */
     private RocksBlockStore(
@@ -123,15 +123,17 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return head.map(last -> last.block().id());
     }
 
-    /** Makes the state after the head from the last checkpoint and the log, and compares its root with the header. */
+    /**
+     * Rebuilds the state after the head from the last checkpoint and the log, and compares its root with the header.
+     */
     private RecentState recoverState() {
         Optional<BlockHeader> header = head.map(held -> held.block().header());
         try {
             RecentState state = new RecentState(
                     database, index, header.map(BlockHeader::height).orElse(Height.ZERO), CHECKPOINT_BYTES);
             if (header.isPresent() && !index.hasRoot(state::get, header.get().stateRoot())) {
-                throw database.damaged(
-                        "its state is not that after block " + header.get().height());
+                throw database.damaged("its state does not match the root of block "
+                        + header.get().height());
             }
             return state;
         } catch (IllegalArgumentException | IllegalStateException e) {
@@ -142,8 +144,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /**
      * Opens or creates the store of a base path. A store that is refused is not changed.
      *
-     * @param chain the hash of the genesis file
-     * @param index what the application can make anew of its state
+     * @param chain the chain id
+     * @param index the part of the state that the application can rebuild
      * @throws StorageException if it holds another chain, is damaged, or cannot be read or written
      */
     public static RocksBlockStore open(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
@@ -153,7 +155,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     /**
      * The same for a caller that has made its own checks first.
      *
-     * @param checked what {@link #findReadOnly} gave; it is closed
+     * @param checked the result of {@link #findReadOnly}; it is closed
      */
     public static RocksBlockStore open(
             BasePath base, ChainId chain, RocksLimits limits, StateIndex index, Optional<RocksBlockStore> checked) {
@@ -177,7 +179,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     public static RocksBlockStore openReadOnly(BasePath base, ChainId chain, RocksLimits limits, StateIndex index) {
         return findReadOnly(base, chain, limits, index)
                 .orElseThrow(() -> new StorageException(
-                        "base path " + base.root() + " holds no chain: name that of a node that ran"));
+                        "base path " + base.root() + " holds no chain: pass the base path of a node that has run"));
     }
 
     /** Like {@link #openReadOnly}; empty if the base path has no store. */
@@ -322,9 +324,9 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
                 changes.put(Column.EVENTS, height, EventRecords.encode(commit.events()));
             }
             commit.finalization().ifPresent(own -> changes.put(Column.CERTIFICATES, height, StoredForms.encode(own)));
-            int place = 0;
+            int position = 0;
             for (Transaction transaction : block.transactions()) {
-                Location location = new Location(block.height(), place++);
+                Location location = new Location(block.height(), position++);
                 changes.put(Column.TRANSACTIONS, transaction.id().hash().toBytes(), Records.encode(location));
             }
             archive(changes, commit.held());
@@ -385,7 +387,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         listener = newListener;
     }
 
-    /** The size of the state on disk, in bytes. A merge of its files may write as much again. */
+    /** The size of the state on disk, in bytes. A compaction may write as much again. */
     public long stateBytes() {
         return database.tableBytes(Column.STATE);
     }
@@ -407,7 +409,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         return pendingWrite;
     }
 
-    /** The parts of the database that reads or compactions could not read. Any thread may ask; never waits for the disk. */
+    /** The parts of the database that reads or compactions could not read. Thread-safe; never waits for the disk. */
     public List<DatabaseDamage> damage() {
         return database.damage();
     }
@@ -421,19 +423,19 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         database.verifyChecksums();
     }
 
-    /** What the application can make anew of its state. */
+    /** The part of the state that the application can rebuild. */
     public StateIndex index() {
         return index;
     }
 
-    /** Writes the newest state to the database, so that a copy need not make it anew. Takes up to some seconds. */
+    /** Writes the newest state to the database, so that a copy need not rebuild it. Takes up to a few seconds. */
     public void writeState() {
         recent.checkpoint();
     }
 
     /** Starts a flush in the background, so that a {@link #checkpoint} soon afterwards is faster. */
     public void prepareCheckpoint() {
-        database.flushSoon();
+        database.flushAsync();
     }
 
     /**
@@ -449,9 +451,8 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
     }
 
     /**
-     * Removes old blocks with their results, events, certificates and transaction locations. Keeps genesis and the
-     * last block of each epoch. Must not be called concurrently with itself, but may run on another thread than
-     * commits.
+     * Prunes old blocks with their results, events, certificates and transaction locations. Keeps genesis and the last
+     * block of each epoch. Must not be called concurrently with itself, but may run on another thread than commits.
      *
      * @param below height below which blocks are removed; at most the height of the head
      * @param maxHeights maximum number of heights to process; call again for the rest
@@ -466,7 +467,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         int removed = 0;
         while (oldest.number() < end) {
             Height from = oldest;
-            Height next = new Height(Math.min(end, from.number() + REMOVAL_BATCH));
+            Height next = new Height(Math.min(end, from.number() + PRUNE_BATCH));
             try (Database.Changes changes = database.new Changes()) {
                 for (Height height = from; next.isAfter(height); height = height.next()) {
                     removed += remove(changes, height) ? 1 : 0;
@@ -490,7 +491,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
      */
     public void reclaimSpace() {
         Removed removed = unreclaimed.orElseGet(() -> new Removed(oldest, database.whenViewsClosed()));
-        if (removed.unseen().getAsBoolean()) {
+        if (removed.unreferenced().getAsBoolean()) {
             reclaim(removed.below());
             unreclaimed = removed();
         } else {
@@ -498,9 +499,11 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         }
     }
 
-    /** Whether {@link #reclaimSpace} has left space that it could free now. Any thread may ask. */
+    /** Whether {@link #reclaimSpace} has left space that it could free now. Thread-safe. */
     public boolean canReclaimSpace() {
-        return unreclaimed.filter(removed -> removed.unseen().getAsBoolean()).isPresent();
+        return unreclaimed
+                .filter(removed -> removed.unreferenced().getAsBoolean())
+                .isPresent();
     }
 
     private Optional<Removed> removed() {
@@ -520,7 +523,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
             whole &= database.compact(column, new byte[0], LAST_HASH);
         }
         if (!whole) {
-            return; // the next start does it again
+            return; // retried at the next start
         }
         try (Database.Changes changes = database.new Changes()) {
             changes.put(Column.META, RECLAIMED, Records.key(end));
@@ -673,7 +676,7 @@ public final class RocksBlockStore implements BlockStore, AutoCloseable {
         ChainId held = new ChainId(Hash.of(known.get()));
         if (!held.equals(chain)) {
             throw new StorageException("base path " + base.root() + " holds chain " + held + ", not " + chain
-                    + ": choose another --base-path, or the genesis file that it was made with, equal to the byte");
+                    + ": choose another --base-path, or the genesis file that it was created with");
         }
     }
 }

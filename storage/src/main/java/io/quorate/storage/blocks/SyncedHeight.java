@@ -90,6 +90,6 @@ final class SyncedHeight implements AutoCloseable {
     }
 
     private static StorageException failed(Path path, IOException e) {
-        return new StorageException("cannot use " + path + BasePath.advised(e) + ", then start again", e);
+        return new StorageException("cannot use " + path + BasePath.advised(e) + ", then restart the node", e);
     }
 }

@@ -136,7 +136,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         appended = true;
         pending.add(entry);
         if (pending.isFull()) {
-            // written before the next sync, to bound the memory
+            // flushed before the next sync, to bound the memory
             writeBatch();
         }
     }
@@ -216,7 +216,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
         pending.clear();
     }
 
-    /** Asks the background thread to extend the zeros or to create the next file if they will be needed soon. */
+    /** Asks the background thread to preallocate more space, or the next file, if that will be needed soon. */
     private void prepare() {
         Segment current = segment;
         long ahead = current.end() + limits.aheadBytes();
@@ -268,7 +268,7 @@ public final class FileSigningJournal implements SigningJournal, AutoCloseable {
     private StorageException failed(String what, IOException e) {
         StorageException failed = new StorageException(
                 "cannot " + what + " the signing journal " + files.describe() + BasePath.advised(e)
-                        + ", then start again; nothing more is signed",
+                        + ", then restart the node; nothing more is signed",
                 e);
         failure.compareAndSet(null, failed);
         return failed;

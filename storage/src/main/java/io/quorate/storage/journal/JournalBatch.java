@@ -25,7 +25,7 @@ final class JournalBatch {
     /** Maximum length of an entry's body. Larger than any block or certificate. */
     static final int MAX_ENTRY_BYTES = 16 * 1024 * 1024;
 
-    /** Size from which on the batch should be written, to bound the memory. */
+    /** Size at which the batch should be flushed, to bound memory. */
     static final int FULL_BYTES = 4 * 1024 * 1024;
 
     private static final int ENTRY_HEADER_BYTES = 1 + Integer.BYTES;
@@ -113,7 +113,7 @@ final class JournalBatch {
     private static Entry next(ByteBuffer in) throws Damage {
         try {
             if (in.remaining() < ENTRY_HEADER_BYTES) {
-                throw new IllegalArgumentException("an entry is cut short");
+                throw new IllegalArgumentException("an entry is truncated");
             }
             byte type = in.get();
             int length = in.getInt();

@@ -19,8 +19,8 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
     static final String NEXT = "next";
 
     static final String ADVICE =
-            ": move it away and start again; before this validator signs, the others tell it which of "
-                    + "its votes they hold";
+            ": move it away and start again; before signing, this validator fetches its earlier votes "
+                    + "from its peers";
 
     Segment open(JournalId fresh, JournalLimits limits) {
         try {
@@ -42,7 +42,7 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
         }
     }
 
-    /** Creates the file of zeros for a new segment. */
+    /** Creates the preallocated file for a new segment. */
     JournalDirectory.Handle prepare(JournalLimits limits) throws IOException {
         JournalDirectory.Handle file = directory.create(NEXT);
         Segment.zero(file, 0, limits.aheadBytes());
@@ -89,8 +89,8 @@ record JournalFiles(JournalDirectory directory, JournalMarker marker, ChainId ch
             throws IOException, Damage {
         SegmentHeader header = Segment.header(file);
         if (!header.chain().equals(chain)) {
-            throw new StorageException("the signing journal " + describe() + " is of chain " + header.chain() + ", not "
-                    + chain + ": choose another --base-path or the genesis it was made with");
+            throw new StorageException("the signing journal " + describe() + " belongs to chain " + header.chain()
+                    + ", not " + chain + ": choose another --base-path or the genesis it was created with");
         }
         if (known.isPresent() && !known.get().equals(header.journal())) {
             throw new StorageException("the signing journal " + describe() + " has id " + header.journal() + " but "

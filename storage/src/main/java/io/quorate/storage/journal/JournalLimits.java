@@ -3,12 +3,11 @@ package io.quorate.storage.journal;
 /**
  * The size limits of the signing journal's file.
  *
- * @param fullBytes length from which on the file should be replaced
- * @param aheadBytes length of the zeros that are prepared ahead of the last entry; also the initial length of a new
- *     file
+ * @param fullBytes length at which the file should be replaced
+ * @param aheadBytes space preallocated after the last entry; also the initial length of a new file
  */
 public record JournalLimits(long fullBytes, long aheadBytes) {
-    /** The limits of a node: 16 MiB, since each start reads it all, with 4 MiB of zeros prepared. */
+    /** The limits of a node: 16 MiB, since each start reads it all, with 4 MiB preallocated. */
     public static final JournalLimits DEFAULT = new JournalLimits(16L << 20, 4L << 20);
 
     /**

@@ -61,7 +61,7 @@ final class Sector {
     }
 
     /** Whether the checksum of the sector at {@code offset} is correct. */
-    boolean isWhole(ByteBuffer sector, long offset) {
+    boolean hasValidChecksum(ByteBuffer sector, long offset) {
         return sector.getInt(0) == checksum(sector.slice(Integer.BYTES, BYTES - Integer.BYTES), offset);
     }
 

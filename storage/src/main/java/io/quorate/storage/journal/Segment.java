@@ -53,7 +53,7 @@ final class Segment {
         file.force();
     }
 
-    /** Starts a new segment in a file of zeros. Durable after the next {@link #force}. */
+    /** Starts a new segment in a preallocated file. Durable after the next {@link #force}. */
     static Segment begin(JournalDirectory.Handle zeros, SegmentHeader header) throws IOException {
         return begin(zeros, header, ByteBuffer.allocateDirect(BUFFER_BYTES));
     }
@@ -75,13 +75,13 @@ final class Segment {
             throw new Damage("is empty");
         }
         if (size < SegmentHeader.BYTES) {
-            throw new Damage("is cut short: " + size + " bytes");
+            throw new Damage("is truncated: " + size + " bytes");
         }
         ByteBuffer bytes = ByteBuffer.allocate(SegmentHeader.BYTES);
         file.read(bytes, 0);
         SegmentHeader header = SegmentHeader.decode(bytes.array());
         if (size < header.initialLength()) {
-            throw new Damage("is cut short: " + size + " of " + header.initialLength() + " bytes");
+            throw new Damage("is truncated: " + size + " of " + header.initialLength() + " bytes");
         }
         return header;
     }
@@ -137,7 +137,7 @@ final class Segment {
         return zeroedTo;
     }
 
-    /** Prepares zeros up to an offset, durably. */
+    /** Preallocates the file with zeros up to an offset, durably. */
     void reserve(long to) throws IOException {
         if (to <= zeroedTo) {
             return;

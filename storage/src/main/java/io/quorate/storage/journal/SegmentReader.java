@@ -110,14 +110,14 @@ final class SegmentReader {
             }
             long index = (at - start) / Sector.BYTES;
             if (!label.equals(new Label(batch, (int) index, length)) || at >= tornTo) {
-                throw damaged(start, "is missing, yet a later record is there");
+                throw damaged(start, "is missing, but a later record exists");
             }
         }
         return tornTo;
     }
 
     private Label checked(ByteBuffer sector, long at) throws Damage {
-        if (!sectors.isWhole(sector, at)) {
+        if (!sectors.hasValidChecksum(sector, at)) {
             throw damaged(at, "fails its checksum");
         }
         return Sector.label(sector);

@@ -11,9 +11,9 @@ import org.rocksdb.TableFileCreationInfo;
 import org.rocksdb.TableFileCreationReason;
 
 /**
- * Passes the errors of RocksDB's own threads to the {@link Database}. With paranoid checks, RocksDB would refuse all writes
- * once a compaction has met a damaged table. Without them it retries a failed job every second, for ever. So an error
- * before {@link #reportTo} is not lost: it comes again.
+ * Passes the errors of RocksDB's own threads to the {@link Database}. With paranoid checks, RocksDB would refuse all
+ * writes once a compaction has read a damaged table. Without them it retries a failed job every second, indefinitely.
+ * So an error before {@link #reportTo} is not lost: it recurs.
  */
 final class BackgroundErrors extends AbstractEventListener {
     private volatile @Nullable Database database;

@@ -14,7 +14,7 @@ public enum Column {
     BLOCKS("blocks"),
     /** Block id 32 to height 8. */
     IDS("ids"),
-    /** Height 8 to the block's results. */
+    /** Height 8 to the block's transaction results. */
     RESULTS("results"),
     /** Height 8 to the block's events, if it has any: see {@code EventRecords}. */
     EVENTS("events"),

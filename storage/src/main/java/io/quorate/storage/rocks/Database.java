@@ -63,7 +63,7 @@ import org.rocksdb.WriteOptions;
 /**
  * Wraps RocksDB and manages the lifetime of its native objects, since using a closed one would crash the JVM.
  * Thread-safe. Calls after {@link #close} throw {@link IllegalStateException}. After a failed write all further writes
- * fail. A failed read or compaction is recorded as {@link #damage}, and writes go on.
+ * fail. A failed read or compaction is recorded as {@link #damage}, and writes continue.
  */
 public final class Database implements AutoCloseable {
     private static final long COLUMN_BUFFER_BYTES = 8L << 20;
@@ -73,7 +73,7 @@ public final class Database implements AutoCloseable {
     private static final int FILTER_BITS = 10;
     private static final int CACHE_SHARD_BITS = 2;
 
-    /** Share of the cache in which data does not displace indexes and filters. */
+    /** Share of the cache reserved for indexes and filters. */
     private static final double INDEX_SHARE = 0.8;
     /**
      * Share of a write buffer that is used for its Bloom filter. The filter pays off because most look-ups are for
@@ -85,7 +85,7 @@ public final class Database implements AutoCloseable {
      * Number of new tables that triggers a compaction. It is high because keys are hashes, so each compaction rewrites
      * most of the older data.
      */
-    private static final int NEW_TABLES = 8;
+    private static final int LEVEL0_COMPACTION_TRIGGER = 8;
 
     private static final String INGESTED = "ingested";
     private static final String CLOSED = "the database is closed";
@@ -158,7 +158,7 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Opens an existing database without changing it: what only the log holds is read into memory. */
+    /** Opens an existing database without changing it: the write-ahead log is replayed into memory. */
     public static Database openReadOnly(Path directory, Path libraries, RocksLimits limits) {
         RocksLibrary.load(libraries);
         try (Options options = new Options()) {
@@ -188,8 +188,8 @@ public final class Database implements AutoCloseable {
         /** The same, if a table is damaged in a part that RocksDB reads to open it. */
         READ_ONLY_WITHOUT_TABLES,
         /**
-         * Only moves the log into tables. That needs paranoid checks: without them RocksDB skips a damaged record and applies
-         * the later ones, which would leave a gap in the chain.
+         * Only flushes the write-ahead log to tables. That needs paranoid checks: without them RocksDB skips a damaged
+         * record and applies the later ones, which would leave a gap in the chain.
          */
         RECOVER,
         /** The same, if a table is damaged in a part that RocksDB reads to open it. */
@@ -256,8 +256,8 @@ public final class Database implements AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setMaxOpenFiles(limits.openFiles())
-                // By default the open files are shared among 64 groups. Five busy tables of one group would then close
-                // each other, and each read would load a whole filter and index.
+                // By default the table cache has 64 shards. Five busy tables in one shard would then evict each other,
+                // and each read would load a whole filter and index.
                 .setTableCacheNumshardbits(0)
                 .setMaxTotalWalSize(WAL_BYTES)
                 // A large table that reached the disk all at once would delay the syncs of the signing journal.
@@ -277,12 +277,11 @@ public final class Database implements AutoCloseable {
         BlockBasedTableConfig tables =
                 new BlockBasedTableConfig().setFilterPolicy(keep(natives, new BloomFilter(FILTER_BITS)));
         if (column == Column.STATE) {
-            // Each transaction asks all filters of the state, so those of open tables stay in memory: about a hundredth
-            // of
-            // the tables' size. RecentState keeps the values.
+            // Each transaction queries all Bloom filters of the state, so those of open tables stay in memory: about a
+            // hundredth of the tables' size. RecentState caches the values.
             tables.setNoBlockCache(true);
         } else {
-            // Indexes and filters are cut into small parts. If they outgrow the cache, a look-up reads one part again.
+            // Indexes and filters are partitioned. If they outgrow the cache, a lookup rereads one partition.
             tables.setBlockCache(cache)
                     .setCacheIndexAndFilterBlocks(true)
                     .setCacheIndexAndFilterBlocksWithHighPriority(true)
@@ -295,11 +294,11 @@ public final class Database implements AutoCloseable {
                 .setWriteBufferSize(Math.min(COLUMN_BUFFER_BYTES, limits.writeBufferBytes()))
                 .setMemtablePrefixBloomSizeRatio(BUFFER_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
-                .setLevel0FileNumCompactionTrigger(NEW_TABLES)
+                .setLevel0FileNumCompactionTrigger(LEVEL0_COMPACTION_TRIGGER)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         return switch (column) {
-            // Most of the state is hashes, and each checkpoint overlaps all older ones. Merging tables of like size
-            // rewrites less than merging into levels.
+            // Most of the state is hashes, and each checkpoint overlaps all older ones. Universal compaction has less
+            // write amplification than levelled compaction.
             case STATE ->
                 options.setCompressionType(CompressionType.NO_COMPRESSION)
                         .setCompactionStyle(CompactionStyle.UNIVERSAL)
@@ -323,14 +322,14 @@ public final class Database implements AutoCloseable {
      * The newest entries of a column in key order.
      *
      * @param from the first key
-     * @param to the key before which to end
-     * @param bytes how much to read before ending; at least one entry is read
+     * @param to the end key, exclusive
+     * @param bytes the size limit; at least one entry is read
      */
     public List<Entry> range(Column column, byte[] from, byte[] to, int bytes) {
         return reading(column, () -> range(column, from, to, bytes, latest));
     }
 
-    /** The last key of a column from one key on and before another one, if there is any. */
+    /** The last key of a column in a half-open range, if any. */
     public Optional<byte[]> last(Column column, byte[] from, byte[] to) {
         return reading(column, () -> {
             try (RocksIterator iterator = rocks.newIterator(handle(column), latest)) {
@@ -409,7 +408,7 @@ public final class Database implements AutoCloseable {
             explain("write to", () -> batch.delete(handle(column), key));
         }
 
-        /** Deletes the keys of a column from one on up to another one, which stays. */
+        /** Deletes the keys of a column in a half-open range. */
         public void deleteRange(Column column, byte[] from, byte[] to) {
             explain("write to", () -> batch.deleteRange(handle(column), from, to));
         }
@@ -439,7 +438,7 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Writes changes atomically and durably as one table file, past the log and the buffers.
+     * Writes changes atomically and durably as one table file, bypassing the write-ahead log and the memtables.
      *
      * @param column must be written in no other way
      * @param changes in the order of their keys
@@ -451,7 +450,7 @@ public final class Database implements AutoCloseable {
         Path file = directory.resolve(INGESTED);
         change(() -> {
             try {
-                // After a crash it may be a second name of a table that is in use.
+                // After a crash it may be a hard link to a table that is in use.
                 Files.deleteIfExists(file);
             } catch (IOException e) {
                 throw new StorageException("cannot delete " + file + BasePath.advised(e), e);
@@ -476,24 +475,26 @@ public final class Database implements AutoCloseable {
         });
     }
 
-    /** The writer drops its file from the system's cache. Without this, the next blocks would wait for the disk at each key. */
+    /**
+     * The writer drops its file from the page cache. Without this, the next blocks would wait for the disk at each key.
+     */
     private static void readAhead(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] part = new byte[1 << 16];
             while (in.read(part) >= 0) {
-                // Reading is the purpose.
+                // Reading warms the page cache.
             }
         } catch (IOException e) {
             throw new StorageException("cannot read " + file + BasePath.advised(e), e);
         }
     }
 
-    /** Starts to write the buffers to table files in the background. */
-    public void flushSoon() {
+    /** Starts to flush the memtables in the background. */
+    public void flushAsync() {
         flush(false);
     }
 
-    /** Writes the buffers of all columns to table files. This frees the log, which is long if one column changes rarely. */
+    /** Flushes the memtables of all columns. This frees the log, which is long if one column changes rarely. */
     public void flush() {
         flush(true);
     }
@@ -549,7 +550,8 @@ public final class Database implements AutoCloseable {
                 return true;
             } catch (RocksDBException e) {
                 throw new StorageException(
-                        "cannot make a checkpoint of the database in " + target + BasePath.advised(e.getMessage()), e);
+                        "cannot create a checkpoint of the database in " + target + BasePath.advised(e.getMessage()),
+                        e);
             }
         });
     }
@@ -651,7 +653,9 @@ public final class Database implements AutoCloseable {
         return damage.all();
     }
 
-    /** Ends the compactions of a column. That also lifts RocksDB's limit on new tables, at which writes would block. */
+    /**
+     * Disables compaction for a column. That also lifts RocksDB's limit on level-0 tables, at which writes would block.
+     */
     void compactionFailed(Column column, Status status) {
         unlessClosing(() -> {
             if (uncompacted.add(column)) {
@@ -778,7 +782,7 @@ public final class Database implements AutoCloseable {
         }
         return new StorageException(
                 "cannot " + what + " the database " + directory + BasePath.advised(e.getMessage())
-                        + ", then start again",
+                        + ", then restart the node",
                 e);
     }
 

@@ -14,7 +14,9 @@ final class RocksLibrary {
 
     private RocksLibrary() {}
 
-    /** Loads it from the system's temporary directory, or from {@code fallback} if that is read-only or runs no code. */
+    /**
+     * Loads it from the system's temporary directory, or from {@code fallback} if that is read-only or mounted noexec.
+     */
     static synchronized void load(Path fallback) {
         if (loaded) {
             return;

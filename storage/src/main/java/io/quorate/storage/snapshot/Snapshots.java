@@ -31,7 +31,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
 
     private static final Pattern NAME = Pattern.compile("[0-9]{1,19}");
     private static final String UNFINISHED = "unfinished";
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
 
     /** A new snapshot with its newest block. */
     public record Taken(Path path, Head head) {}
@@ -62,7 +62,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             }
             return new Taken(named, head);
         } catch (IOException e) {
-            throw new StorageException("cannot make a snapshot in " + directory + BasePath.advised(e), e);
+            throw new StorageException("cannot create a snapshot in " + directory + BasePath.advised(e), e);
         }
     }
 
@@ -78,14 +78,15 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
      * usually succeeds.
      */
     private Head checkpoint(Path target) throws IOException {
-        for (int tries = 0; tries < TRIES; tries++) {
+        for (int attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
             Directories.delete(target);
             store.writeState();
             store.checkpoint(target);
             try (BasePath opened = BasePath.open(target);
                     RocksBlockStore copy = RocksBlockStore.open(opened, chain, RocksLimits.SMALL, store.index())) {
                 Head head = copy.head()
-                        .orElseThrow(() -> new StorageException("a snapshot of no block: the chain has none yet"));
+                        .orElseThrow(
+                                () -> new StorageException("cannot create a snapshot: the chain has no blocks yet"));
                 Height height = head.block().height();
                 if (height.equals(Height.ZERO) || copy.finalization(height).isPresent()) {
                     return head;
@@ -93,8 +94,8 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
             }
         }
         throw new StorageException(
-                "the newest block became final by the certificate of a later one, which is not in the"
-                        + " store yet: take the snapshot again once it is");
+                "the newest block was finalized by the certificate of a later one, which is not in the store "
+                        + "yet: take the snapshot again once it is");
     }
 
     /** The snapshots of a base path, which may be in use, the oldest first. */
@@ -116,7 +117,7 @@ public record Snapshots(BasePath base, RocksBlockStore store, ChainId chain) {
     /** Deletes a snapshot; false if it is open, as during an export. */
     private static boolean deleteUnlessOpen(Path snapshot) throws IOException {
         if (!BasePath.isIn(snapshot)) {
-            Directories.delete(snapshot); // what an interrupted deletion has left
+            Directories.delete(snapshot); // left by an interrupted deletion
             return true;
         }
         try {

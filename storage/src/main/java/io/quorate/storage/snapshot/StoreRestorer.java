@@ -30,8 +30,8 @@ import java.util.Optional;
 
 /**
  * Writes a store that begins with a snapshot instead of genesis: first the state, in parts, then the block that it
- * follows. The store grows in the {@link StagingDirectory}, and moves to its place when it is complete.
- * So an interrupted restoration can go on, and is never taken for a whole store. Nothing is verified here. Not
+ * follows. The store grows in the {@link StagingDirectory}, and moves to its place when it is complete. So an
+ * interrupted restore can resume, and is never mistaken for a complete store. Nothing is verified here. Not
  * thread-safe.
  */
 public final class StoreRestorer implements StagingStore {
@@ -49,7 +49,7 @@ public final class StoreRestorer implements StagingStore {
         this.database = database;
     }
 
-    /** The restored store takes the place of the directory. That must not cost the remains of a damaged one. */
+    /** The restored store replaces the directory, which must not destroy the remains of a damaged store. */
     private static void checkReplaceable(BasePath base) {
         if (Files.isSymbolicLink(base.database())) {
             throw new StorageException(
@@ -59,7 +59,7 @@ public final class StoreRestorer implements StagingStore {
         RocksBlockStore.refuseRemains(base);
     }
 
-    /** Begins to restore the store of a base path, or goes on after an interruption. */
+    /** Begins to restore the store of a base path, or resumes after an interruption. */
     public static StoreRestorer open(BasePath base, ChainId chain) {
         checkReplaceable(base);
         base.create();

@@ -6,9 +6,8 @@ import java.util.Deque;
 import java.util.function.IntFunction;
 
 /**
- * Hands out memory outside Java's heap, and uses it again when it comes back. Java itself would free it only at a full
- * garbage collection. The pool is as large as the most that was in use at one time, up to a limit.
- * Thread-safe.
+ * A pool of off-heap buffers, which Java itself would free only at a full garbage collection. It grows to the peak
+ * usage, up to a limit. Thread-safe.
  */
 final class ChunkPool {
     static final int CHUNK_BYTES = 1 << 20;
@@ -18,7 +17,7 @@ final class ChunkPool {
     private final IntFunction<ByteBuffer> allocator;
     private long unallocated;
 
-    /** A pool that takes about this much memory outside the heap at most. */
+    /** Creates a pool of at most about this much off-heap memory. */
     ChunkPool(long maxBytes) {
         this(maxBytes, ByteBuffer::allocateDirect);
     }
@@ -40,14 +39,15 @@ final class ChunkPool {
         unallocated -= CHUNK_BYTES;
         try {
             return allocator.apply(CHUNK_BYTES);
-        } catch (OutOfMemoryError takenByTheNetwork) {
-            // Strangers may cause this, so it must not stop the node. Each further try would wait for a collection.
+        } catch (OutOfMemoryError exhausted) {
+            // Untrusted peers can exhaust direct memory, so this must not stop the node. Each retry would wait for a
+            // collection.
             unallocated = 0;
             return ByteBuffer.allocate(CHUNK_BYTES);
         }
     }
 
-    synchronized void giveBack(ByteBuffer chunk) {
+    synchronized void recycle(ByteBuffer chunk) {
         if (chunk.isDirect()) {
             free.push(chunk);
         }

@@ -29,17 +29,17 @@ import java.util.stream.Stream;
 /**
  * The newest state: the values that recent blocks changed are in memory, all others in the state column.
  *
- * <p>Most blocks change the same entries, above all the upper pages of the state tree. So the column is not written with
- * each block, but with a checkpoint: when the changed values take much memory or their log is long, a thread writes them
- * in one atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them. After a start
- * {@link StateRecovery} reads them again.
+ * <p>Most blocks change the same entries, above all the upper pages of the state tree. So the column is not written
+ * with each block, but with a checkpoint: when the changed values take much memory or their log is long, a thread
+ * writes them in one atomic step. The changes of each block are in {@link Column#RECENT} until a checkpoint holds them.
+ * After a start {@link StateRecovery} replays them.
  *
  * <p>Commits come from one thread; reads may come from any.
  */
 public final class RecentState implements AutoCloseable {
-    static final Consumer<StateView> NOBODY = view -> {};
+    static final Consumer<StateView> NO_READER = view -> {};
 
-    /** A byte of the log counts as this many of memory, because a long log makes the next start slow. */
+    /** A byte of the log counts as this many bytes of memory, because a long log slows down the next start. */
     private static final int LOG_WEIGHT = 3;
 
     private final Database database;
@@ -53,24 +53,24 @@ public final class RecentState implements AutoCloseable {
         return thread;
     });
 
-    /** The heights of the open views, with their number. */
+    /** The number of open views at each height. */
     private final TreeMap<Long, Integer> viewed = new TreeMap<>();
 
-    /** The changes since the last checkpoint; behind them those of checkpoints that are not written yet. */
+    /** The changes since the last checkpoint; then those of checkpoints that are not written yet. */
     private volatile List<StateLayer> layers;
 
-    /** Only the reads of this thread are remembered, so that clients cannot cause checkpoints. */
+    /** Only the reads of this thread are cached, so that clients cannot cause checkpoints. */
     private volatile Thread committer = Thread.currentThread();
 
     private long height;
 
-    /** What the changes since the last checkpoint take in their column, in bytes. */
+    /** Size in bytes of the log since the last checkpoint. */
     private volatile long log;
 
     private volatile Future<?> checkpoint = CompletableFuture.completedFuture(null);
 
     /**
-     * The state after {@code height}. Reads the changes again that are not in the state column yet.
+     * The state after {@code height}. Replays the changes that are not in the state column yet.
      *
      * @param maxBytes memory of the changed values at which a checkpoint begins at the latest
      * @throws IllegalArgumentException if the log is malformed
@@ -99,7 +99,7 @@ public final class RecentState implements AutoCloseable {
         this.log = recovered.log;
     }
 
-    /** What a recovery writes to. */
+    /** The target of a recovery. */
     private final class Recovered implements StateRecovery.Memory {
         @Override
         public Optional<byte[]> get(StateKey key) {
@@ -128,13 +128,13 @@ public final class RecentState implements AutoCloseable {
                 return found.get();
             }
         }
-        // A layer leaves after the database holds it, so nothing is missed in between.
+        // A layer is removed only after it is written, so no value is missed in between.
         Optional<byte[]> stored = database.get(Column.STATE, bytes);
         // A block that reads a page of the index writes it, too.
         if (Thread.currentThread().equals(committer)
                 && !index.contains(key)
                 && seen.get(0).bytes() < layerBytes) {
-            seen.get(0).remember(bytes, stored);
+            seen.get(0).cacheRead(bytes, stored);
         }
         return stored;
     }
@@ -142,19 +142,19 @@ public final class RecentState implements AutoCloseable {
     /**
      * Adds the changes of a block, which are in {@link Column#RECENT} already.
      *
-     * @param logged how much they take there, in bytes
+     * @param logged their size there, in bytes
      * @throws StorageException if the last checkpoint failed
      */
     public void commit(Height block, StateChanges changes, long logged) {
         committer = Thread.currentThread();
         Future<?> last = checkpoint;
         long taken = Math.max(layers.get(0).bytes(), LOG_WEIGHT * log);
-        // If the disk is slower than the chain, the chain waits. This bounds the memory.
+        // Backpressure: if the disk is slower than the chain, the chain waits. This bounds memory.
         if (last.isDone() || taken >= layerBytes / 2) {
             await(last);
         }
         if (taken >= layerBytes) {
-            beginCheckpoint(NOBODY);
+            beginCheckpoint(NO_READER);
         }
         synchronized (this) {
             height = block.number();
@@ -167,7 +167,7 @@ public final class RecentState implements AutoCloseable {
 
     /** Writes a checkpoint, and returns when it is durable. */
     public void checkpoint() {
-        beginCheckpoint(NOBODY);
+        beginCheckpoint(NO_READER);
         await(checkpoint);
     }
 
@@ -211,7 +211,7 @@ public final class RecentState implements AutoCloseable {
         while (!steps.isDone()) {
             steps.step();
         }
-        if (reader != NOBODY) {
+        if (reader != NO_READER) {
             reader.accept(new StateView(database.view(), new Values(List.of(), last), () -> {}));
         }
         synchronized (this) {
@@ -243,7 +243,7 @@ public final class RecentState implements AutoCloseable {
     public synchronized StateView view() {
         Database.View view = database.view();
         Values values = new Values(layers, height);
-        values.layers.forEach(StateLayer::hold);
+        values.layers.forEach(StateLayer::retain);
         viewed.merge(height, 1, Integer::sum);
         return new StateView(view, values, () -> closed(values));
     }

@@ -18,8 +18,8 @@ final class RocksStateDisk implements StateDisk {
 
     private final Database database;
 
-    /** Copies of the database share it; a cut of the log holds it alone. */
-    private final ReadWriteLock cutting = new ReentrantReadWriteLock();
+    /** Shared while the database is copied, and exclusive while the log is truncated. */
+    private final ReadWriteLock truncation = new ReentrantReadWriteLock();
 
     RocksStateDisk(Database database) {
         this.database = database;
@@ -37,12 +37,12 @@ final class RocksStateDisk implements StateDisk {
 
     @Override
     public void truncateLog(Height last) {
-        cutting.writeLock().lock();
+        truncation.writeLock().lock();
         try (Database.Changes changed = database.new Changes()) {
             changed.deleteBelow(Column.RECENT, Records.key(last.next()));
             changed.write();
         } finally {
-            cutting.writeLock().unlock();
+            truncation.writeLock().unlock();
         }
     }
 
@@ -58,15 +58,15 @@ final class RocksStateDisk implements StateDisk {
     }
 
     /**
-     * Runs a task that copies the database. The log is not cut meanwhile: the copy could lack both a checkpoint and the
-     * changes in it.
+     * Runs a task that copies the database. The log is not truncated meanwhile: the copy could lack both a checkpoint
+     * and the changes in it.
      */
     void keepingLog(Runnable task) {
-        cutting.readLock().lock();
+        truncation.readLock().lock();
         try {
             task.run();
         } finally {
-            cutting.readLock().unlock();
+            truncation.readLock().unlock();
         }
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.Function;
  * while a changed value is likely to change again in the next block.
  *
  * <p>The cache approximates LRU with two generations. Used entries move to the young generation. When that reaches half
- * of the limit, it becomes the old generation, and the previous old one is evicted. Thread-safe. No lock is cached
- * during a database read.
+ * of the limit, it becomes the old generation, and the previous old one is evicted. Thread-safe. No lock is held during
+ * a database read.
  */
 public final class StateCache {
     /** Approximate memory overhead of an entry. */

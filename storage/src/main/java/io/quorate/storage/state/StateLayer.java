@@ -18,11 +18,11 @@ import java.util.Optional;
  *   height 8 | older entry 4 | room for the value 4 | value length 4, or -1 if absent | key length 2 | key | value
  * </pre>
  *
- * <p>Its address is the number of its chunk and its place there, in units of 8 bytes. Thread-safe.
+ * <p>Its address is the number of its chunk and its offset there, in units of 8 bytes. Thread-safe.
  */
 final class StateLayer {
     private static final int OLDER = 8;
-    private static final int ROOM = 12;
+    private static final int CAPACITY = 12;
     private static final int LENGTH = 16;
     private static final int KEY_LENGTH = 20;
     private static final int KEY = 22;
@@ -34,7 +34,7 @@ final class StateLayer {
     private static final long READ = -1;
 
     /** Senders choose keys. With secret factors in the hash, they cannot choose keys that collide. */
-    private static final long[] FACTORS =
+    private static final long[] HASH_FACTORS =
             new SecureRandom().longs(StateKey.MAX_BYTES).toArray();
 
     private final ChunkPool pool;
@@ -49,18 +49,18 @@ final class StateLayer {
     private volatile long bytes;
     private boolean frozen;
     private boolean retired;
-    private int holders = 1;
+    private int references = 1;
 
     StateLayer(ChunkPool pool) {
         this.pool = pool;
     }
 
-    /** Memory of the entries and of their places in the table. */
+    /** Memory used by the entries and their slots. */
     long bytes() {
         return bytes;
     }
 
-    /** The value of a key after a height; empty if no entry tells. */
+    /** The value of a key after a height; empty if this layer has none. */
     synchronized Optional<Optional<byte[]>> get(byte[] key, long at) {
         int entry = (int) table[place(key, hash(key))];
         while (entry != NONE && height(entry) > at) {
@@ -69,7 +69,7 @@ final class StateLayer {
         return entry == NONE ? Optional.empty() : Optional.of(value(entry));
     }
 
-    /** The newest value of a key; empty if no entry tells, or the database may have a newer one. */
+    /** The newest value of a key; empty if this layer has none, or the database may have a newer one. */
     synchronized Optional<Optional<byte[]>> newest(byte[] key) {
         return retired ? Optional.empty() : get(key, Long.MAX_VALUE);
     }
@@ -80,12 +80,12 @@ final class StateLayer {
         release();
     }
 
-    /** Keeps a value that was read from the database, unless a block has written the key meanwhile. */
-    synchronized void remember(byte[] key, Optional<byte[]> value) {
+    /** Caches a value that was read from the database, unless a block has written the key meanwhile. */
+    synchronized void cacheRead(byte[] key, Optional<byte[]> value) {
         int hash = hash(key);
         int place = place(key, hash);
         if (!frozen && table[place] == NONE) {
-            write(append(place, hash, key, room(value), NONE), value, READ);
+            write(append(place, hash, key, capacity(value), NONE), value, READ);
         }
     }
 
@@ -100,35 +100,37 @@ final class StateLayer {
         int place = place(key, hash);
         int entry = (int) table[place];
         if (entry == NONE || (height(entry) != READ && height(entry) <= viewed)) {
-            entry = append(place, hash, key, room(value), entry);
-        } else if (value.isPresent() && field(entry, ROOM) < value.get().length) {
+            entry = append(place, hash, key, capacity(value), entry);
+        } else if (value.isPresent() && field(entry, CAPACITY) < value.get().length) {
             // A value that has grown once will likely grow again.
-            entry = append(place, hash, key, room(value) + field(entry, ROOM) / 4, field(entry, OLDER));
+            entry = append(place, hash, key, capacity(value) + field(entry, CAPACITY) / 4, field(entry, OLDER));
         }
         write(entry, value, block);
     }
 
-    /** Ends the changes: the next layer takes them. */
+    /** Makes the layer immutable; later changes go to the next layer. */
     synchronized void freeze() {
         frozen = true;
     }
 
-    /** Keeps the entries until a further {@link #release}. */
-    synchronized void hold() {
-        holders++;
+    /** Increments the reference count; see {@link #release}. */
+    synchronized void retain() {
+        references++;
     }
 
-    /** The last holder gives the memory back. The layer is empty from then on. */
+    /** Decrements the reference count. At zero, the memory returns to the pool and the layer is empty. */
     synchronized void release() {
-        if (--holders == 0) {
+        if (--references == 0) {
             frozen = true;
             table = table(1);
-            chunks.forEach(pool::giveBack);
+            chunks.forEach(pool::recycle);
             chunks.clear();
         }
     }
 
-    /** The keys that blocks wrote, in order, each with its newest value. The layer must be held and must not change. */
+    /**
+     * The keys that blocks wrote, in order, each with its newest value. The layer must be retained and must not change.
+     */
     Iterator<StateDisk.Change> changes() {
         long[] entries = written();
         sort(entries, 0, entries.length, 0);
@@ -177,13 +179,13 @@ final class StateLayer {
         }
     }
 
-    /** An absent key is often written next, and mostly as a mark of one byte. */
-    private static int room(Optional<byte[]> value) {
+    /** An absent key is often written next, and mostly as a one-byte marker. */
+    private static int capacity(Optional<byte[]> value) {
         return value.isPresent() ? value.get().length : 1;
     }
 
-    private int append(int place, int hash, byte[] key, int room, int older) {
-        int size = (KEY + key.length + room + UNIT - 1) / UNIT * UNIT;
+    private int append(int place, int hash, byte[] key, int capacity, int older) {
+        int size = (KEY + key.length + capacity + UNIT - 1) / UNIT * UNIT;
         long taken = size + 2L * Long.BYTES;
         if (end + size > ChunkPool.CHUNK_BYTES) {
             taken += Math.max(0, ChunkPool.CHUNK_BYTES - end);
@@ -193,7 +195,7 @@ final class StateLayer {
         int entry = Math.multiplyExact(chunks.size() - 1, CHUNK_UNITS) + end / UNIT;
         chunk(entry)
                 .putInt(end + OLDER, older)
-                .putInt(end + ROOM, size - KEY - key.length)
+                .putInt(end + CAPACITY, size - KEY - key.length)
                 .putShort(end + KEY_LENGTH, (short) key.length)
                 .put(end + KEY, key);
         end += size;
@@ -253,13 +255,13 @@ final class StateLayer {
     private static int hash(byte[] key) {
         long sum = 0;
         for (int i = 0; i < key.length; i++) {
-            sum += FACTORS[i] * (1L + Byte.toUnsignedInt(key[i]));
+            sum += HASH_FACTORS[i] * (1L + Byte.toUnsignedInt(key[i]));
         }
-        // Mixed once more: keys that count up must not take evenly spaced places.
+        // Mixed once more, so that sequential keys do not take evenly spaced slots.
         return (int) (((sum ^ (sum >>> Integer.SIZE)) * 0x9e3779b97f4a7c15L) >>> Integer.SIZE);
     }
 
-    /** The place of a key in the table, or a free one. */
+    /** The slot of a key, or a free slot. */
     private int place(byte[] key, int hash) {
         int place = hash & (table.length - 1);
         while (table[place] != NONE && !(table[place] >> Integer.SIZE == hash && hasKey((int) table[place], key))) {

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The state at one height, read from a snapshot of the database and from what was not written yet. */
+/** The state at one height, read from a snapshot of the database and from the unwritten layers. */
 public final class StateView implements StateSnapshot, SortedState {
     private final Database.View view;
     private final RecentState.Values recent;
     private final Runnable onClose;
     private boolean closed;
-    /** The recent keys in order, made when a range is read first. */
+    /** The recent keys in order, computed at the first range read. */
     private Optional<NavigableSet<StateKey>> sorted = Optional.empty();
 
     StateView(Database.View view, RecentState.Values recent, Runnable onClose) {
@@ -57,7 +57,7 @@ public final class StateView implements StateSnapshot, SortedState {
             long added = 0;
             for (StateKey key : last ? left : left.headSet(merged.lastKey(), true)) {
                 if (added >= bytes) {
-                    break; // the answer ends before this key
+                    break; // the result ends before this key
                 }
                 recent.get(key).ifPresent(value -> merged.put(key, value));
                 added += merged.getOrDefault(key, Optional.empty())

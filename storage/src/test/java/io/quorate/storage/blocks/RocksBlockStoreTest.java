@@ -305,7 +305,7 @@ public class RocksBlockStoreTest {
             assertThatThrownBy(() -> RocksBlockStore.open(base, StoredSamples.OTHER_CHAIN, SMALL, StateIndex.NONE))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("holds chain " + CHAIN + ", not " + StoredSamples.OTHER_CHAIN)
-                    .hasMessageContaining("choose another --base-path, or the genesis file that it was made with");
+                    .hasMessageContaining("choose another --base-path, or the genesis file that it was created with");
             open(base).close();
         }
     }

@@ -218,7 +218,7 @@ class FileSigningJournalTest {
         CrashingJournal disks = CrashingJournal.with(StoredSamples.entries(new Random(1), 1));
         assertThatThrownBy(() -> disks.open(StoredSamples.OTHER_CHAIN))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("is of chain " + CHAIN + ", not " + StoredSamples.OTHER_CHAIN);
+                .hasMessageContaining("belongs to chain " + CHAIN + ", not " + StoredSamples.OTHER_CHAIN);
     }
 
     @Test

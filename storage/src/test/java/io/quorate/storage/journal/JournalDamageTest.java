@@ -190,7 +190,7 @@ class JournalDamageTest {
             assertThatThrownBy(cut::open)
                     .as("cut to " + length)
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining(length == 0 ? "is empty" : "is cut short");
+                    .hasMessageContaining(length == 0 ? "is empty" : "is truncated");
         }
     }
 

@@ -134,7 +134,7 @@ class SnapshotsTest {
 
             assertThatThrownBy(snapshots::take)
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("final by the certificate of a later one");
+                    .hasMessageContaining("finalized by the certificate of a later one");
             commit(store, 1);
             assertThat(snapshots.take().head().block().height()).isEqualTo(new Height(4));
         }

@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /** The methods {@code node.snapshot} and {@code node.prune}: maintenance of the node's store. */
 final class StorageMethods {
-    private static final int MIN_KEPT = NodeConfig.Storage.LEAST_KEPT;
+    private static final int MIN_KEPT = NodeConfig.Storage.MIN_KEPT;
 
     private final NodeService node;
     private final Workers workers;

@@ -16,17 +16,17 @@ import java.util.function.LongSupplier;
  * Limits the number of pending transactions to what becomes final in two seconds. Above the limit, clients are told to
  * retry later.
  *
- * <p>A longer queue would only delay every transaction, until clients give up and send it again. An idle network
- * accepts a burst up to the mempool's size, because the throughput is known only after many transactions have waited
- * for a second. While nothing becomes final, only the mempool's own limit applies. The replica's thread updates the
- * limit; any thread may read it.
+ * <p>A longer queue would only delay every transaction, until clients time out and retry. An idle network accepts a
+ * burst up to the mempool's size, because the throughput is known only after many transactions have waited for a
+ * second. While nothing becomes final, only the mempool's own limit applies. The replica's thread updates the limit;
+ * any thread may read it.
  */
 public final class BacklogLimit implements Observer {
     /** The limit is never lower than this. */
     static final int MIN_LIMIT = 1_000;
 
     private static final Duration TARGET_WAIT = Duration.ofSeconds(2);
-    private static final Duration MEASUREMENT = Duration.ofSeconds(1);
+    private static final Duration MEASUREMENT_WINDOW = Duration.ofSeconds(1);
     /** A longer gap between two blocks restarts the measurement. */
     private static final Duration MAX_GAP = Duration.ofSeconds(3);
 
@@ -64,17 +64,17 @@ public final class BacklogLimit implements Observer {
             List<Event> events,
             Optional<Certificate> certificate) {
         long now = nanos.getAsLong();
-        long took = now - since;
+        long elapsed = now - since;
         if (pending.getAsInt() < MIN_LIMIT) {
             limit = capacity;
             measureFrom(now);
-        } else if (took > MAX_GAP.toNanos()) {
+        } else if (elapsed > MAX_GAP.toNanos()) {
             measureFrom(now);
         } else {
             finalizedTransactions += results.size();
-            if (took >= MEASUREMENT.toNanos()) {
-                limit = (int)
-                        Math.max(MIN_LIMIT, Math.min(capacity, finalizedTransactions * TARGET_WAIT.toNanos() / took));
+            if (elapsed >= MEASUREMENT_WINDOW.toNanos()) {
+                limit = (int) Math.max(
+                        MIN_LIMIT, Math.min(capacity, finalizedTransactions * TARGET_WAIT.toNanos() / elapsed));
                 measureFrom(now);
             }
         }

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
  * a call fails at once with a clear message. Thread-safe.
  */
 public final class FinalityWaiters implements Observer {
-    private static final int LIMIT = 100_000;
+    private static final int MAX_WAITERS = 100_000;
 
     private final BlockStore store;
     private final Executor executor;
@@ -37,7 +37,7 @@ public final class FinalityWaiters implements Observer {
     /** The height up to which blocks are durable. A higher block may be readable already, but is not reported yet. */
     private volatile Height durable;
 
-    private final AtomicLong tickets = new AtomicLong();
+    private final AtomicLong nextWaiterId = new AtomicLong();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean notifying = new AtomicBoolean();
 
@@ -51,21 +51,21 @@ public final class FinalityWaiters implements Observer {
     }
 
     public CompletableFuture<FinalTransaction> when(TransactionId id) {
-        if (count.incrementAndGet() > LIMIT) {
+        if (count.incrementAndGet() > MAX_WAITERS) {
             count.decrementAndGet();
             return find(id).map(CompletableFuture::completedFuture)
                     .orElseGet(() -> CompletableFuture.failedFuture(
-                            new IllegalStateException("too many callers wait for transactions: try again later")));
+                            new IllegalStateException("too many calls are waiting for finality: retry later")));
         }
         CompletableFuture<FinalTransaction> future = new CompletableFuture<>();
-        long ticket = tickets.incrementAndGet();
+        long waiterId = nextWaiterId.incrementAndGet();
         waiting.compute(id, (key, all) -> {
             Map<Long, CompletableFuture<FinalTransaction>> some = all == null ? new ConcurrentHashMap<>() : all;
-            some.put(ticket, future);
+            some.put(waiterId, future);
             return some;
         });
         // Remove the entry when the future completes or is cancelled.
-        var unused = future.whenComplete((done, failure) -> remove(id, ticket));
+        var unused = future.whenComplete((done, failure) -> remove(id, waiterId));
         // Search after adding the entry: onFinal() reports a later transaction, and this finds an earlier one.
         try {
             // A damaged index must not fail the wait for a new transaction. A damaged block of this one does.
@@ -79,10 +79,10 @@ public final class FinalityWaiters implements Observer {
         return future;
     }
 
-    private void remove(TransactionId id, long ticket) {
+    private void remove(TransactionId id, long waiterId) {
         count.decrementAndGet();
         waiting.computeIfPresent(id, (key, all) -> {
-            all.remove(ticket);
+            all.remove(waiterId);
             return all.isEmpty() ? null : all;
         });
     }

@@ -28,20 +28,18 @@ import org.slf4j.LoggerFactory;
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
     private static final int MAX_WAITING = 32_768;
-    private static final Refusal OVERLOADED =
-            new Refusal("OVERLOADED", "the node has more to do than it can: send it again in a moment");
+    private static final Refusal OVERLOADED = new Refusal("OVERLOADED", "the node is overloaded: retry shortly");
 
-    private static final Refusal UNCHECKED =
-            new Refusal("UNCHECKED", "the node failed to check it, as its log says: try another node");
+    private static final Refusal VERIFICATION_FAILED = new Refusal(
+            "UNCHECKED", "internal error while verifying the transaction (see the node's log): try another node");
 
     private static final Refusal FULL = new Refusal(
-            Admission.Refused.MEMPOOL_FULL,
-            "more transactions are pending than become final in a moment; send it again in some seconds");
+            Admission.Refused.MEMPOOL_FULL, "the backlog of pending transactions is full: retry in a few seconds");
 
     private static final Refusal LEFT_BEHIND = new Refusal(
             "LEFT_BEHIND",
-            "this node is left behind, and would not see the transaction become final: use another node; quorate diagnose"
-                    + " says how to mend this one");
+            "this node is left behind, and would not see the transaction become final: use another node; "
+                    + "quorate diagnose says how to fix this one");
 
     private final Verifier verifier;
     private final Inbox inbox;
@@ -89,27 +87,27 @@ public final class TransactionIntake implements Observer {
     }
 
     /**
-     * Submits a group of transactions, as one input of the replica. The results are in the same order. The calling thread
-     * verifies them, so that the client pays for that time.
+     * Submits a group of transactions, as one input of the replica. The results are in the same order. The calling
+     * thread verifies them, so that the time is charged to the client.
      */
     public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
         // Read the store before adding entries, so that a failed read leaves none behind.
         List<Boolean> finalized = transactions.stream()
                 .map(transaction -> done.test(transaction.id()))
                 .toList();
-        Group news = new Group();
+        Group fresh = new Group();
         List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
         for (int i = 0; i < transactions.size(); i++) {
             answers.add(
                     finalized.get(i)
                             ? CompletableFuture.completedFuture(Optional.empty())
-                            : admit(transactions.get(i), news));
+                            : admit(transactions.get(i), fresh));
         }
-        check(news.transactions);
+        check(fresh.transactions);
         return answers;
     }
 
-    private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group news) {
+    private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group fresh) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
         }
@@ -120,11 +118,11 @@ public final class TransactionIntake implements Observer {
             return CompletableFuture.completedFuture(Optional.of(FULL));
         }
         CompletableFuture<Optional<Refusal>> result = new CompletableFuture<>();
-        Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, news));
+        Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, fresh));
         if (other != null) {
             return other.result().copy();
         }
-        news.transactions.add(transaction);
+        fresh.transactions.add(transaction);
         return result.copy();
     }
 
@@ -133,24 +131,24 @@ public final class TransactionIntake implements Observer {
             offer(transactions);
         } catch (RuntimeException e) {
             LOG.error("internal error while verifying clients' transactions", e);
-            transactions.forEach(transaction -> complete(transaction.id(), Optional.of(UNCHECKED)));
+            transactions.forEach(transaction -> complete(transaction.id(), Optional.of(VERIFICATION_FAILED)));
         }
     }
 
     private void offer(List<Transaction> transactions) {
-        List<Verified<Transaction>> good = new ArrayList<>();
+        List<Verified<Transaction>> valid = new ArrayList<>();
         for (Transaction transaction : transactions) {
             Verdict<Transaction> verdict = verifier.transaction(transaction);
             if (verdict instanceof Verdict.Accepted<Transaction> accepted) {
-                good.add(accepted.verified());
+                valid.add(accepted.verified());
             } else if (verdict instanceof Verdict.Rejected<Transaction> rejected) {
                 complete(
                         transaction.id(),
                         Optional.of(new Refusal(rejected.peerFault().name(), rejected.reason())));
             }
         }
-        if (!good.isEmpty() && !inbox.offer(new Input.Submitted(good))) {
-            good.forEach(verified -> complete(verified.value().id(), Optional.of(OVERLOADED)));
+        if (!valid.isEmpty() && !inbox.offer(new Input.Submitted(valid))) {
+            valid.forEach(verified -> complete(verified.value().id(), Optional.of(OVERLOADED)));
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /**
  * Remembers the subjects whose certificates the replica has, and the offences that it knows, so that the verifiers skip
- * repeated ones. Holds a limited number, and forgets the oldest first. Thread-safe.
+ * repeated ones. Holds a limited number, and evicts the oldest first. Thread-safe.
  */
 public final class CertifiedSubjects implements Observer, Ingress.Knowledge {
     private static final int LIMIT = 8_192;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queues inputs for the replica's thread. Adding never blocks. Consensus messages are taken first, then blocks and
- * transactions of trusted peers, then messages of strangers.
+ * transactions of trusted peers, then messages of untrusted peers.
  *
  * <p>When a lane is full, or a peer has used up its share, a new input is dropped and counted. Peers send votes and
  * certificates again after the next status, and transactions with the next gossip. The node's own inputs (connections,
@@ -21,15 +21,15 @@ public final class Inbox {
     private static final int CONSENSUS_CAPACITY = 16_384;
     private static final int BULK_CAPACITY = 16_384;
     private static final int OWN_CAPACITY = 65_536;
-    private static final int STRANGERS_CAPACITY = 16_384;
+    private static final int UNTRUSTED_CAPACITY = 16_384;
     private static final int PEER_SHARE = 2_048;
-    /** So small that all strangers together, each with this share, fit into the lane. */
-    private static final int STRANGER_SHARE = 256;
+    /** Small enough that the shares of all untrusted peers fit into the lane. */
+    private static final int UNTRUSTED_SHARE = 256;
 
     private final Queue<Item> own = new MpscArrayQueue<>(OWN_CAPACITY);
     private final Queue<Item> consensus = new MpscArrayQueue<>(CONSENSUS_CAPACITY);
     private final Queue<Item> bulk = new MpscArrayQueue<>(BULK_CAPACITY);
-    private final Queue<Item> strangers = new MpscArrayQueue<>(STRANGERS_CAPACITY);
+    private final Queue<Item> untrusted = new MpscArrayQueue<>(UNTRUSTED_CAPACITY);
     /** Number of queued inputs of each peer; no entry for zero. */
     private final ConcurrentHashMap<PeerId, Integer> waiting = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ public final class Inbox {
     public enum Lane {
         CONSENSUS,
         BULK,
-        STRANGERS
+        UNTRUSTED
     }
 
     /** Adds an input of the node itself; false if the queue is full. */
@@ -57,7 +57,7 @@ public final class Inbox {
      * @param taken run when the replica takes the input; never run if it was dropped
      */
     public boolean offer(PeerId peer, Lane lane, Input input, boolean urgent, Runnable taken) {
-        if (waiting.merge(peer, 1, Integer::sum) > (lane == Lane.STRANGERS ? STRANGER_SHARE : PEER_SHARE)) {
+        if (waiting.merge(peer, 1, Integer::sum) > (lane == Lane.UNTRUSTED ? UNTRUSTED_SHARE : PEER_SHARE)) {
             release(peer);
             dropped.incrementAndGet();
             wake();
@@ -74,7 +74,7 @@ public final class Inbox {
         return switch (lane) {
             case CONSENSUS -> consensus;
             case BULK -> bulk;
-            case STRANGERS -> strangers;
+            case UNTRUSTED -> untrusted;
         };
     }
 
@@ -105,7 +105,7 @@ public final class Inbox {
             item = bulk.poll();
         }
         if (item == null) {
-            item = strangers.poll();
+            item = untrusted.poll();
         }
         if (item == null) {
             return null;
@@ -118,10 +118,10 @@ public final class Inbox {
     }
 
     public boolean isEmpty() {
-        return own.isEmpty() && consensus.isEmpty() && bulk.isEmpty() && strangers.isEmpty();
+        return own.isEmpty() && consensus.isEmpty() && bulk.isEmpty() && untrusted.isEmpty();
     }
 
-    /** Waits for an input until the time is over. May return early. Only the replica's thread calls this. */
+    /** Waits for an input until the timeout. May return early. Only the replica's thread calls this. */
     public void await(long nanos) {
         parked = Thread.currentThread();
         // Check again after setting the field, so that no input that arrives in between is missed.

@@ -3,7 +3,7 @@ package io.quorate.node.runtime.core;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Something kept for each peer, for a limited number of peers. Thread-safe. */
+/** A bounded map of per-peer state. Thread-safe. */
 final class PerPeer<K, T> {
     /** Maximum number of peers: far more than there are slots. */
     static final int LIMIT = 1_024;
@@ -21,7 +21,8 @@ final class PerPeer<K, T> {
             return known;
         }
         if (kept.size() >= LIMIT) {
-            // Late messages may add disconnected peers again. Any entry may go: a connected peer gets a new one.
+            // Late messages may add disconnected peers again. Any entry may be evicted: a connected peer gets a new
+            // one.
             kept.keySet().stream().findAny().ifPresent(kept::remove);
         }
         return kept.computeIfAbsent(peer, id -> fresh.get());

@@ -1,6 +1,6 @@
 package io.quorate.node.runtime.core;
 
-/** Limits the work that event loops do for peers: so many units in each period of 100 ms. Thread-safe. */
+/** A fixed-window rate limit on the work that event loops do for peers, in units per 100 ms. Thread-safe. */
 final class PeriodQuota {
     private static final long PERIOD_NANOS = 100_000_000;
 
@@ -13,7 +13,7 @@ final class PeriodQuota {
         this.since = now;
     }
 
-    /** Uses some units; false if too few are left in this period. */
+    /** Acquires units; false if too few are left in this period. */
     synchronized boolean take(int units, long now) {
         if (now - since >= PERIOD_NANOS) {
             since = now;

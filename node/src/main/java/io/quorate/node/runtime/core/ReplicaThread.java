@@ -21,10 +21,10 @@ public final class ReplicaThread {
      * Maximum number of inputs in one step, counting each transaction. More would delay the messages that
      * the first inputs cause.
      */
-    private static final int BATCH = 512;
+    private static final int MAX_BATCH = 512;
 
     private static final long PUBLISH_NANOS = 20_000_000;
-    private static final long LONGEST_WAIT_NANOS = 1_000_000_000;
+    private static final long MAX_WAIT_NANOS = 1_000_000_000;
 
     private final Replica replica;
     private final Published published;
@@ -70,11 +70,11 @@ public final class ReplicaThread {
             while (!stopping) {
                 boolean busy = step();
                 unpublished |= busy;
-                long due = unpublished ? publishedNanos + PUBLISH_NANOS - System.nanoTime() : LONGEST_WAIT_NANOS;
+                long due = unpublished ? publishedNanos + PUBLISH_NANOS - System.nanoTime() : MAX_WAIT_NANOS;
                 if (due <= 0) {
                     publish();
                 } else if (!busy) {
-                    inbox.await(Math.min(due, timers.nanosToNext(LONGEST_WAIT_NANOS)));
+                    inbox.await(Math.min(due, timers.nanosToNext(MAX_WAIT_NANOS)));
                 }
             }
         } catch (Throwable e) {
@@ -99,7 +99,7 @@ public final class ReplicaThread {
     private void feed(Consumer<Input> inputs, @Nullable Input firstInput, @Nullable Timer firstTimer, long armed) {
         // Process inputs before timers: after a stall, a proposal that has arrived must not be nullified.
         int taken = 0;
-        for (Input input = firstInput; input != null; input = taken < BATCH ? inbox.poll() : null) {
+        for (Input input = firstInput; input != null; input = taken < MAX_BATCH ? inbox.poll() : null) {
             taken += weight(input);
             inputs.accept(input);
         }

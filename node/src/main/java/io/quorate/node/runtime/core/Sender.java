@@ -3,7 +3,7 @@ package io.quorate.node.runtime.core;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.types.PeerId;
 
-/** Whose turn a message takes in the verifiers' queues. */
+/** The sender to which a message is charged in the verifiers' fair queues. */
 sealed interface Sender {
     /** All connections that proved one validator key. A validator can create any number of node keys. */
     record Validator(PublicKey key) implements Sender {}

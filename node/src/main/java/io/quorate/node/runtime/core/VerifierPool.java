@@ -36,28 +36,31 @@ import java.util.function.Predicate;
  *
  * <p>Trusted peers (validators of the current set, and reserved peers) have two pools, so that blocks and transactions
  * never delay a vote. Their short messages are verified directly on the event loop up to a rate limit, because that
- * costs less than waking another thread. All other peers are strangers, whose messages go to {@link
- * StrangerVerifiers}. Blocks that this node requested from strangers have a third pool, so that made-up ones do not
- * delay those of validators.
+ * costs less than waking another thread. All other peers are untrusted, and their messages go to
+ * {@link StrangerVerifiers}. Blocks that this node requested from untrusted peers have a third pool, so that forged
+ * ones do not delay those of validators.
  *
- * <p>In each pool the {@linkplain Sender senders} take turns, priced in signature checks ({@link FairQueue}). The queues
- * are limited in messages and in bytes ({@link UnverifiedMemory}); a full one drops the newest message of the sender that
- * has most in it. Messages of a near future epoch whose validator set is unknown are kept ({@link Ingress}) and verified
- * when that epoch begins.
+ * <p>In each pool the {@linkplain Sender senders} take turns, weighted by signature checks ({@link FairQueue}). The
+ * queues are limited in messages and in bytes ({@link UnverifiedMemory}); a full one drops the newest message of the
+ * sender that has most in it. Messages of a near future epoch whose validator set is unknown are kept ({@link Ingress})
+ * and verified when that epoch begins.
  */
 public final class VerifierPool implements Observer, AutoCloseable {
     private static final int CONSENSUS_QUEUE = 8_192;
     private static final int BULK_QUEUE = 4_096;
 
-    /** Strangers get a tenth of a core each for their messages and transactions, and a quarter for their blocks ({@link CoreShare}). */
-    private static final int STRANGER_MESSAGE_PRICE = 5;
+    /**
+     * Untrusted peers get a tenth of a core each for their messages and transactions, and a quarter for their blocks
+     * ({@link CoreShare}).
+     */
+    private static final int UNTRUSTED_MESSAGE_COST = 5;
 
-    private static final int STRANGER_BLOCK_PRICE = 2;
+    private static final int UNTRUSTED_BLOCK_COST = 2;
 
     /** A pool pauses while its long messages in the inbox take this many bytes. The inbox itself limits short ones. */
     private static final int INBOX_BYTES = 4 << 20;
 
-    /** A message of this footprint is priced like one more signature, since it is hashed. */
+    /** A message of this footprint costs as much as one more signature, since it is hashed. */
     private static final int BYTES_PER_SIGNATURE = 32 << 10;
 
     /**
@@ -80,9 +83,9 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final Ingress.Knowledge known;
     private final Pool consensusPool;
     private final Pool bulkPool;
-    private final Pool strangerBlockPool;
-    private final StrangerVerifiers strangerVerifiers;
-    private final Function<PeerId, Optional<Origin>> strangers;
+    private final Pool untrustedBlockPool;
+    private final StrangerVerifiers untrustedVerifiers;
+    private final Function<PeerId, Optional<Origin>> untrustedOrigins;
     private final Function<PeerId, Optional<PublicKey>> validators;
     private final PerPeer<Sender, PeriodQuota> inlineVotes;
     private final AtomicLong dropped = new AtomicLong();
@@ -90,7 +93,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     private final LongSupplier nanoClock;
     private final PeriodQuota others;
 
-    /** Threads with a fair queue before them. */
+    /** A thread pool behind a fair queue. */
     private final class Pool {
         private final FairQueue<Sender> queue;
         private final ThreadPoolExecutor threads;
@@ -104,15 +107,15 @@ public final class VerifierPool implements Observer, AutoCloseable {
             this.throttle = throttle;
         }
 
-        void add(PeerId from, Optional<Origin> stranger, Message message) {
+        void add(PeerId from, Optional<Origin> untrusted, Message message) {
             long bytes = MessageFootprint.of(message);
             FairQueue.Task task = new FairQueue.Task(
                     Math.max(1, ingress.cost(message)) + bytes / BYTES_PER_SIGNATURE,
                     bytes,
                     () -> verify(from, message, bytes <= SHORT_BYTES ? 0 : (int) Math.min(bytes, INBOX_BYTES)),
                     dropped::incrementAndGet);
-            boolean queued = stranger.isPresent()
-                    ? queue.add(new Sender.Peer(from), stranger.get().network(), task)
+            boolean queued = untrusted.isPresent()
+                    ? queue.add(new Sender.Peer(from), untrusted.get().network(), task)
                     : queue.add(sender(from), task);
             if (queued) {
                 execute(threads, () -> queue.next().ifPresent(next -> next.run().run()));
@@ -121,7 +124,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
         private void verify(PeerId from, Message message, int bytes) {
             try {
-                // Waits, so that messages are dropped in the queue, which knows whose to drop.
+                // Backpressure: messages are then dropped by the fair queue, from the heaviest sender.
                 inboxBytes.acquire(bytes);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt(); // the node stops
@@ -145,18 +148,18 @@ public final class VerifierPool implements Observer, AutoCloseable {
     /**
      * Creates the pools.
      *
-     * @param strangers where a stranger is connected from; empty if the peer is trusted
+     * @param untrustedOrigins the origin of an untrusted peer; empty if the peer is trusted
      * @param validators the key that a peer proved, if it is that of a current validator
-     * @param unwanted whether a stranger's transaction is dropped unverified
+     * @param unwanted whether an untrusted peer's transaction is dropped unverified
      * @param isValidator whether this node is one of the current set
-     * @param shedding the number by which the shares of strangers are divided now
+     * @param shedding the load shedding factor
      * @param threads number of threads in each of the pools of trusted peers
      */
     public VerifierPool(
             Ingress ingress,
             Inbox inbox,
             Ingress.Knowledge known,
-            Function<PeerId, Optional<Origin>> strangers,
+            Function<PeerId, Optional<Origin>> untrustedOrigins,
             Function<PeerId, Optional<PublicKey>> validators,
             Predicate<Transaction> unwanted,
             BooleanSupplier isValidator,
@@ -165,7 +168,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
             UnverifiedMemory memory,
             LongSupplier nanoClock) {
         this.validators = validators;
-        this.strangers = strangers;
+        this.untrustedOrigins = untrustedOrigins;
         this.nanoClock = nanoClock;
         this.inlineVotes = new PerPeer<>(() -> new PeriodQuota(MAX_INLINE_VOTES, nanoClock.getAsLong()));
         this.others = new PeriodQuota(MAX_INLINE_SIGNATURES, nanoClock.getAsLong());
@@ -175,20 +178,20 @@ public final class VerifierPool implements Observer, AutoCloseable {
         this.consensusPool =
                 new Pool("verifier", threads, CONSENSUS_QUEUE, memory.of(Holder.TRUSTED_CONSENSUS), Runnable::run);
         this.bulkPool = new Pool("bulk-verifier", threads, BULK_QUEUE, memory.of(Holder.TRUSTED_BULK), Runnable::run);
-        this.strangerBlockPool = new Pool(
+        this.untrustedBlockPool = new Pool(
                 "stranger-blocks",
                 threads,
                 BULK_QUEUE,
                 memory.of(Holder.UNTRUSTED_BLOCKS),
-                new CoreShare(STRANGER_BLOCK_PRICE, isValidator, shedding)::run);
-        this.strangerVerifiers = new StrangerVerifiers(
-                (from, message, taken) -> check(from, message, Inbox.Lane.STRANGERS, taken),
+                new CoreShare(UNTRUSTED_BLOCK_COST, isValidator, shedding)::run);
+        this.untrustedVerifiers = new StrangerVerifiers(
+                (from, message, taken) -> check(from, message, Inbox.Lane.UNTRUSTED, taken),
                 new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), pooled::contains),
                 () -> Thread.sleep(latestSet()
                         .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
                         .orElse(0L)),
                 unwanted,
-                () -> new CoreShare(STRANGER_MESSAGE_PRICE, isValidator, shedding),
+                () -> new CoreShare(UNTRUSTED_MESSAGE_COST, isValidator, shedding),
                 memory,
                 nanoClock);
     }
@@ -214,11 +217,11 @@ public final class VerifierPool implements Observer, AutoCloseable {
     /** Handles a received message. Never blocks. */
     public void receive(PeerId from, Message received) {
         Message message = ingress.reduce(received);
-        Optional<Origin> stranger = strangers.apply(from);
-        if (stranger.isEmpty() && isQuick(from, message)) {
+        Optional<Origin> untrusted = untrustedOrigins.apply(from);
+        if (untrusted.isEmpty() && verifiesInline(from, message)) {
             check(from, message, lane(message), () -> {});
         } else {
-            enqueue(from, stranger, message);
+            enqueue(from, untrusted, message);
         }
     }
 
@@ -227,7 +230,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     }
 
     /** Whether the message is fast to verify and the limit for event loops allows it. */
-    private boolean isQuick(PeerId from, Message message) {
+    private boolean verifiesInline(PeerId from, Message message) {
         if (message instanceof Message.VoteMessage) {
             return inlineVotes.of(sender(from)).take(1, nanoClock.getAsLong());
         }
@@ -252,13 +255,13 @@ public final class VerifierPool implements Observer, AutoCloseable {
         return inlineVotes.size();
     }
 
-    private void enqueue(PeerId from, Optional<Origin> stranger, Message message) {
-        if (stranger.isEmpty()) {
-            (lane(message) == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool).add(from, stranger, message);
+    private void enqueue(PeerId from, Optional<Origin> untrusted, Message message) {
+        if (untrusted.isEmpty()) {
+            (lane(message) == Inbox.Lane.CONSENSUS ? consensusPool : bulkPool).add(from, untrusted, message);
         } else if (message instanceof Message.BlockResponse) {
-            strangerBlockPool.add(from, stranger, message);
+            untrustedBlockPool.add(from, untrusted, message);
         } else {
-            strangerVerifiers.add(from, stranger.get(), message, ingress.cost(message));
+            untrustedVerifiers.add(from, untrusted.get(), message, ingress.cost(message));
         }
     }
 
@@ -271,7 +274,10 @@ public final class VerifierPool implements Observer, AutoCloseable {
         }
     }
 
-    /** Only the mempool makes a transaction cheap. Else strangers could pay for refused ones, and send them all later. */
+    /**
+     * Only transactions in the mempool are free. Otherwise untrusted peers could get rejected ones cached, and send
+     * them all later in a burst.
+     */
     @Override
     public void pooled(Transaction transaction) {
         pooled.add(transaction);
@@ -297,8 +303,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
             return false;
         }
         if (!(input.get() instanceof Input.Received received)) {
-            // A stranger's faults must not take the room of validators' votes.
-            inbox.offer(from, lane == Inbox.Lane.STRANGERS ? lane : Inbox.Lane.CONSENSUS, input.get(), true, () -> {});
+            // Invalid messages of untrusted peers must not displace validators' votes.
+            inbox.offer(from, lane == Inbox.Lane.UNTRUSTED ? lane : Inbox.Lane.CONSENSUS, input.get(), true, () -> {});
             return false;
         }
         if (received.isRepeated()) {
@@ -312,13 +318,13 @@ public final class VerifierPool implements Observer, AutoCloseable {
      * thread.
      */
     public void onEpoch() {
-        ingress.releaseHeld((from, message) -> enqueue(from, strangers.apply(from), message));
+        ingress.releaseHeld((from, message) -> enqueue(from, untrustedOrigins.apply(from), message));
     }
 
-    /** Forgets a disconnected peer. What a validator has used stays, so that it gains nothing by reconnecting. */
+    /** Forgets a disconnected peer. A validator's usage is kept, so that it gains nothing by reconnecting. */
     public void forget(PeerId peer) {
         inlineVotes.forget(new Sender.Peer(peer));
-        strangerVerifiers.forget(peer);
+        untrustedVerifiers.forget(peer);
         ingress.forget(peer);
     }
 
@@ -329,7 +335,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
 
     /** Number of messages dropped so far, without those dropped by the inbox. */
     public long dropped() {
-        return dropped.get() + strangerVerifiers.dropped() + ingress.dropped();
+        return dropped.get() + untrustedVerifiers.dropped() + ingress.dropped();
     }
 
     /** Number of messages so far that contained nothing new, and so were not verified. */
@@ -341,7 +347,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
     public void close() {
         consensusPool.threads.shutdownNow();
         bulkPool.threads.shutdownNow();
-        strangerBlockPool.threads.shutdownNow();
-        strangerVerifiers.close();
+        untrustedBlockPool.threads.shutdownNow();
+        untrustedVerifiers.close();
     }
 }

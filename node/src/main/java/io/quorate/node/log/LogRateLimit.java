@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * Limits the log lines about peers that anybody can cause, by making new keys (operations.md, Logs). It allows a number
  * of lines per minute, counts the others, and once a minute returns a line with their number. Thread-safe.
  */
-final class VisitorLog {
+final class LogRateLimit {
     static final int MAX_PER_MINUTE = 60;
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
@@ -16,15 +16,15 @@ final class VisitorLog {
     private long minuteStart;
     private int events;
 
-    /** @param what start of the line with the count, such as "peers came or went" */
-    VisitorLog(String what, LongSupplier nanoClock) {
+    /** @param what start of the line with the count, such as "peers were banned" */
+    LogRateLimit(String what, LongSupplier nanoClock) {
         this.what = what;
         this.nanoClock = nanoClock;
         this.minuteStart = nanoClock.getAsLong();
     }
 
     /** Counts an event; returns whether to log it. */
-    synchronized boolean isNews() {
+    synchronized boolean shouldWarn() {
         return ++events <= MAX_PER_MINUTE;
     }
 
@@ -32,7 +32,7 @@ final class VisitorLog {
      * A line with the number of events that were not logged in the last minute; empty if there were none or the minute
      * is not over.
      */
-    synchronized Optional<String> leftOut() {
+    synchronized Optional<String> suppressed() {
         if (nanoClock.getAsLong() - minuteStart < MINUTE_NANOS) {
             return Optional.empty();
         }
@@ -41,6 +41,6 @@ final class VisitorLog {
         events = 0;
         return over <= 0
                 ? Optional.empty()
-                : Optional.of(what + " " + over + " more times within a minute; --log peers=debug tells of each");
+                : Optional.of(what + " " + over + " more times in the last minute; --log peers=debug logs each");
     }
 }

@@ -30,8 +30,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Loads jars whose classes are compiled here, and so are not on the class path. */
 class ModuleLoadingTest {
     private static final String SOURCE = """
-            import com.google.protobuf.*;
-            import io.quorate.chain.module.*;
+            import com.google.protobuf.Empty;
+            import com.google.protobuf.Message;
+            import io.quorate.chain.module.CallContext;
+            import io.quorate.chain.module.ChainModule;
+            import io.quorate.chain.module.ModuleSchema;
+            import io.quorate.chain.module.ReadContext;
+            import io.quorate.chain.module.Store;
 
             public class Tiny implements ChainModule<Empty, Empty, Empty, Empty> {
                 static final Empty NONE = Empty.getDefaultInstance();

@@ -30,7 +30,11 @@ public final class LiveScreen {
         this.terminal = terminal;
     }
 
-    /** @param style the style of each line, by its index */
+    /**
+     * Replaces the screen by these lines.
+     *
+     * @param style the style of each line, by its index
+     */
     public void draw(List<String> lines, IntFunction<String> style) throws InterruptedException {
         if (draws % DRAWS_PER_MEASUREMENT == 0) {
             width = measuredWidth().orElse(width);

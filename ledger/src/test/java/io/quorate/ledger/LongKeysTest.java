@@ -153,6 +153,6 @@ class LongKeysTest {
 
         assertThat(signed(DevelopmentKeys.BOB.account(votes).signer(), operation)
                         .size())
-                .isLessThanOrEqualTo(Limits.accusation(votes));
+                .isLessThanOrEqualTo(Limits.evidenceTransaction(votes));
     }
 }

@@ -40,10 +40,10 @@ public final class BasePath implements AutoCloseable {
     public static final String SEAL = "sealed";
 
     /** Version of the directory layout that this code reads and writes. */
-    static final int FORMAT = 8;
+    static final int FORMAT = 1;
 
     private static final String FORMAT_FILE = "format";
-    private static final String FORMAT_PREFIX = "quorate base path ";
+    private static final String FORMAT_PREFIX = "quorate data format ";
     private static final int FORMAT_MAX_BYTES = 64;
     public static final String DATABASE = "db";
     private static final String KEYSTORE = "keystore";
@@ -84,8 +84,9 @@ public final class BasePath implements AutoCloseable {
     public static BasePath lock(Path path) {
         Path root = path.toAbsolutePath().normalize();
         makeDirectory(root);
+        checkFormat(root); // before the lock file is written
         return new BasePath(root, Optional.of(BasePathLock.exclusive(root)), false).closedOnFailure(base -> {
-            checkFormat(root);
+            checkFormat(root); // another process may have created the base path meanwhile
             FileChecks.requireNoLinks(root);
         });
     }
@@ -207,12 +208,17 @@ public final class BasePath implements AutoCloseable {
         }
     }
 
-    private static void checkFormat(Path root) {
+    /**
+     * Checks that a directory has this program's format, or no data yet. Writes nothing, and needs no lock.
+     *
+     * @throws StorageException if not
+     */
+    public static void checkFormat(Path root) {
         Path file = root.resolve(FORMAT_FILE);
         String known = FORMAT_PREFIX + FORMAT;
         try {
             String found = readSmall(file).strip();
-            if (!found.matches(FORMAT_PREFIX + "[0-9]+")) {
+            if (!found.matches("quorate [a-z ]+ [0-9]+")) {
                 // The text is not shown: another party's file may be a link to a secret.
                 throw new StorageException(file + " names no format: restore that file (\"" + known
                         + "\" in this version) or check the directory");

@@ -26,7 +26,7 @@ class BasePathTest {
                         .as(made.toString())
                         .isEqualTo("rwx------");
             }
-            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate base path 8\n");
+            assertThat(Files.readString(path.resolve("format"))).isEqualTo("quorate data format 1\n");
         }
         BasePath.open(path).close();
     }
@@ -92,9 +92,9 @@ class BasePathTest {
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining(
                             text.startsWith("quorate") ? "has format 'quorate base path 1'" : "names no format")
-                    .hasMessageContaining("quorate base path 8");
+                    .hasMessageContaining("quorate data format 1");
         }
-        Files.writeString(directory.resolve("format"), "quorate base path 8\n");
+        Files.writeString(directory.resolve("format"), "quorate data format 1\n");
         BasePath.open(directory).close();
     }
 
@@ -122,5 +122,17 @@ class BasePathTest {
         Files.createDirectory(directory.resolve("keystore"));
         Files.writeString(directory.resolve("keystore/validator.json"), "{}");
         BasePath.open(directory).close();
+    }
+
+    /** Unreleased builds wrote "quorate base path" with the numbers 1 to 8. */
+    @Test
+    void aBasePathOfAnotherFormatGetsNotEvenALockFile() throws IOException {
+        for (String format : new String[] {"quorate base path 1", "quorate base path 8", "quorate data format 2"}) {
+            Files.writeString(directory.resolve("format"), format + "\n");
+
+            assertThatThrownBy(() -> BasePath.open(directory)).hasMessageContaining(format);
+            assertThatThrownBy(() -> BasePath.openReadOnly(directory)).hasMessageContaining(format);
+            assertThat(directory.toFile().list()).containsExactly("format");
+        }
     }
 }

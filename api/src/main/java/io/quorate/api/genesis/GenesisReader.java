@@ -79,8 +79,9 @@ final class GenesisReader {
                 () -> SignatureSchemes.byId(json.scheme())
                         .orElseThrow(() -> new IllegalArgumentException("unknown scheme " + quoted(json.scheme()) + "; "
                                 + Nearest.hint(json.scheme(), SignatureSchemes.IDS))));
-        if (json.maxBlockBytes() < Limits.accusation(scheme)) {
-            problems.add("maxBlockBytes: must be at least " + Limits.accusation(scheme) + ", for the longest evidence");
+        if (json.maxBlockBytes() < Limits.evidenceTransaction(scheme)) {
+            problems.add("maxBlockBytes: must be at least " + Limits.evidenceTransaction(scheme)
+                    + ", for the longest evidence");
         }
         Genesis genesis = new Genesis(
                 new ChainId(Hash.ZERO),

@@ -22,6 +22,7 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.storage.BasePath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -160,6 +161,9 @@ public final class KeyCommand {
     }
 
     private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
+        if (BasePath.isIn(keystore.basePath)) {
+            BasePath.checkFormat(keystore.basePath);
+        }
         try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, true)) {
             keystore.keystore().store(name, entry, keystorePassphrase.passphrase());
         }

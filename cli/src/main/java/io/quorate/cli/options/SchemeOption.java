@@ -27,6 +27,8 @@ public final class SchemeOption {
     /** The limits, with the block size raised if necessary to fit evidence of this scheme. */
     public static BlockLimits widened(BlockLimits limits, SignatureScheme scheme) {
         return new BlockLimits(
-                Math.max(limits.bytes(), Limits.accusation(scheme)), limits.transactions(), limits.operations());
+                Math.max(limits.bytes(), Limits.evidenceTransaction(scheme)),
+                limits.transactions(),
+                limits.operations());
     }
 }

@@ -44,10 +44,6 @@ public final class Passphrase implements AutoCloseable {
         return new Passphrase(Arrays.copyOfRange(characters, from, to));
     }
 
-    int length() {
-        return characters.length;
-    }
-
     /** Overwrites the characters; the passphrase can't be used any more. */
     public void wipe() {
         Arrays.fill(characters, '\0');

@@ -38,11 +38,7 @@ final class SeedCipher {
     /** Decrypts a seed. Empty if the passphrase is wrong or the file was modified: the two cannot be told apart. */
     static Optional<byte[]> decrypt(StoredSeed.Encrypted stored, byte[] associatedData, Passphrase passphrase) {
         try (Passphrase trimmed = passphrase.trimmed()) {
-            Optional<byte[]> seed = decryptExactly(stored, associatedData, trimmed);
-            // Earlier versions encrypted with the passphrase as it was given.
-            return seed.isPresent() || trimmed.length() == passphrase.length()
-                    ? seed
-                    : decryptExactly(stored, associatedData, passphrase);
+            return decryptExactly(stored, associatedData, trimmed);
         }
     }
 

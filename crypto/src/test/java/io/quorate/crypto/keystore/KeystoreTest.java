@@ -336,14 +336,6 @@ class KeystoreTest {
                 .hasMessageContaining("wrong passphrase");
     }
 
-    /** Earlier versions wrote such files. Only one of two marks is trimmed, so this version can write one, too. */
-    @Test
-    void aKeyThatWasEncryptedWithAByteOrderMarkStillLoads() {
-        keystore.store("validator", KEY, passphrase("\uFEFF\uFEFFabc"));
-
-        assertThat(keystore.load("validator", passphrase("\uFEFFabc"))).contains(KEY);
-    }
-
     @Test
     void onlyEncryptedKeysLoadAfterKubernetesGaveTheVolumeToAGroup() throws IOException {
         keystore.store("encrypted", KEY, passphrase("p"));

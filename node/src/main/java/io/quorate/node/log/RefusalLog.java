@@ -76,7 +76,7 @@ final class RefusalLog {
 
     /** Whether to log a failed connection as a warning. */
     synchronized boolean shouldWarn(FailedConnection failed) {
-        if (failed.kind() == FailedConnection.Kind.MUTE) {
+        if (failed.kind() == FailedConnection.Kind.CLOSED_EARLY) {
             return false;
         }
         long now = nanoClock.getAsLong();

@@ -30,7 +30,7 @@ import io.quorate.node.p2p.discovery.MulticastDns;
 import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
-import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -68,12 +68,12 @@ final class Connector implements AutoCloseable {
             new WriteBufferWaterMark(Frame.CHUNK_BYTES, 2 * Frame.CHUNK_BYTES);
     private static final int CLOSE_NOTIFY_MS = 200;
     /** Time for a peer to connect again before the next connection is replaced. */
-    private static final int RENEWAL_MS = 2_000;
+    private static final int RENEWAL_DELAY_MS = 2_000;
 
-    private static final int STOP_MS = 1_000;
+    private static final int STOP_TIMEOUT_MS = 1_000;
 
-    /** Accepted sockets of strangers, and as many of validators, that may wait for their thread and its slots. */
-    private static final int WITHOUT_SLOT = 64;
+    /** Accepted sockets of untrusted peers, and as many of validators, that may wait for their thread and its slots. */
+    private static final int MAX_PENDING_ACCEPTS = 64;
 
     private final Environment environment;
     private final Tls tls;
@@ -86,8 +86,8 @@ final class Connector implements AutoCloseable {
     private final ExecutorService names;
 
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final HandshakeSlots strangerSlots;
-    /** Slots for connections from validators' addresses, so that strangers cannot take them. */
+    private final HandshakeSlots untrustedSlots;
+    /** Slots for connections from validators' addresses, so that untrusted peers cannot take them. */
     private final HandshakeSlots validatorSlots;
 
     private final StrangerTime strangerTime;
@@ -119,7 +119,7 @@ final class Connector implements AutoCloseable {
         this.book = book;
         this.random = random;
         this.tls = Tls.of(NodeCertificate.of(identity.nodeKey()));
-        this.strangerSlots = new HandshakeSlots(config.limits().handshakes());
+        this.untrustedSlots = new HandshakeSlots(config.limits().handshakes());
         this.validatorSlots = new HandshakeSlots(config.limits().handshakes());
         this.group = Transport.BEST.eventLoops(config.limits().eventLoops(), "p2p");
         this.names = Executors.newCachedThreadPool(new DefaultThreadFactory("p2p-names", true));
@@ -161,7 +161,7 @@ final class Connector implements AutoCloseable {
         long exchange = environment.config().times().exchange().toMillis();
         control.scheduleWithFixedDelay(this::sendKnownPeers, exchange, exchange, TimeUnit.MILLISECONDS);
         if (!environment.config().reservedOnly()) {
-            findValidators(environment.config().times().redialFirst().toMillis(), 0);
+            findValidators(environment.config().times().initialBackoff().toMillis(), 0);
         }
         if (environment.config().mdns()) {
             mdns = Optional.of(MulticastDns.start(environment.identity(), address(), environment.peerExchange()));
@@ -176,7 +176,7 @@ final class Connector implements AutoCloseable {
     }
 
     /**
-     * Asks some peers for validators whose addresses are unknown. Asks ever less often while none is found, because a
+     * Asks some peers for validators whose addresses are unknown. Backs off while none is found, because a
      * validator may have no address.
      */
     private void findValidators(long pause, int knownBefore) {
@@ -184,16 +184,16 @@ final class Connector implements AutoCloseable {
         Collections.shuffle(peers, random);
         Set<PublicKey> connected =
                 peers.stream().flatMap(peer -> peer.validatorKey().stream()).collect(Collectors.toSet());
-        List<PeerRecord> questions = environment.peerExchange().questions(connected);
-        int asked = Math.min(questions.size(), peers.size());
+        List<PeersMessage> lookups = environment.peerExchange().lookups(connected);
+        int asked = Math.min(lookups.size(), peers.size());
         for (int i = 0; i < asked; i++) {
-            peers.get(i).sendRecords(List.of(questions.get(i)));
+            peers.get(i).sendPeers(lookups.get(i));
         }
         int known = book.validators().size();
         NetworkConfig.Times times = environment.config().times();
         long next = asked > 0 && known == knownBefore
-                ? Math.min(2 * pause, times.redialLongest().toMillis())
-                : times.redialFirst().toMillis();
+                ? Math.min(2 * pause, times.maxBackoff().toMillis())
+                : times.initialBackoff().toMillis();
         control.schedule(() -> findValidators(next, known), next, TimeUnit.MILLISECONDS);
     }
 
@@ -202,19 +202,23 @@ final class Connector implements AutoCloseable {
         environment.peerExchange().renewOwn();
         dialer.wake();
         control.schedule(
-                this::cutOffUnrenewed, environment.config().times().handshake().toMillis(), TimeUnit.MILLISECONDS);
+                this::disconnectUnrenewed,
+                environment.config().times().handshake().toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     /** Makes the peers that this node could not dial connect again, one after the other. */
-    private void cutOffUnrenewed() {
+    private void disconnectUnrenewed() {
         long delay = 0;
         for (PeerConnection peer : environment.peerTable().connections()) {
-            if (!peer.showsOldKey()) {
+            if (!peer.provesOldKey()) {
                 continue;
             }
             control.schedule(
-                    () -> peer.cutOff("it has yet to see this validator's new key"), delay, TimeUnit.MILLISECONDS);
-            delay += RENEWAL_MS;
+                    () -> peer.disconnect("reconnecting to announce the new validator key"),
+                    delay,
+                    TimeUnit.MILLISECONDS);
+            delay += RENEWAL_DELAY_MS;
         }
     }
 
@@ -233,7 +237,7 @@ final class Connector implements AutoCloseable {
 
     /** Number of inbound connections whose handshake is not complete. */
     int handshakes() {
-        return strangerSlots.taken() + validatorSlots.taken();
+        return untrustedSlots.taken() + validatorSlots.taken();
     }
 
     private boolean isOfValidator(Channel child) {
@@ -246,7 +250,7 @@ final class Connector implements AutoCloseable {
     }
 
     private Channel listen(InetSocketAddress address, IntSupplier shedding) throws IOException {
-        AcceptLimit withoutSlot = new AcceptLimit(WITHOUT_SLOT, this::isOfValidator);
+        AcceptLimit withoutSlot = new AcceptLimit(MAX_PENDING_ACCEPTS, this::isOfValidator);
         ChannelFuture bind = new ServerBootstrap()
                 .group(group)
                 .channel(Transport.BEST.listening())
@@ -256,7 +260,7 @@ final class Connector implements AutoCloseable {
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, oneReadATurn())
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, oneReadPerTurn())
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
@@ -281,14 +285,14 @@ final class Connector implements AutoCloseable {
     }
 
     /** A connection that sends much does not keep the event loop from the others. */
-    private static RecvByteBufAllocator oneReadATurn() {
+    private static RecvByteBufAllocator oneReadPerTurn() {
         return new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1);
     }
 
-    /** Whether a connection is that of a stranger; {@code unknown} as long as its handshake is not complete. */
-    private static boolean isStranger(ChannelHandlerContext context, boolean unknown) {
+    /** Whether a connection is that of an untrusted peer; {@code unknown} as long as its handshake is not complete. */
+    private static boolean isUntrusted(ChannelHandlerContext context, boolean unknown) {
         PeerConnection peer = context.pipeline().get(PeerConnection.class);
-        return peer == null ? unknown : peer.isStranger();
+        return peer == null ? unknown : peer.isUntrusted();
     }
 
     private void accept(Channel channel) {
@@ -297,20 +301,20 @@ final class Connector implements AutoCloseable {
             channel.close();
             return;
         }
-        HandshakeSlots slots = book.isOfValidator(remote.getAddress()) ? validatorSlots : strangerSlots;
+        HandshakeSlots slots = book.isOfValidator(remote.getAddress()) ? validatorSlots : untrustedSlots;
         HandshakeSlots.Slot slot = slots.take(remote.getAddress(), channel::close);
         String address = Multiaddr.of(remote.getAddress(), remote.getPort()).toString();
         FrameDecoder decoder = new FrameDecoder(environment.codec());
-        equip(
+        initPipeline(
                 channel,
                 tls.server(),
                 decoder,
                 Handshake.incoming(environment, decoder, address, outcome -> slot.release()),
-                slots == strangerSlots);
+                slots == untrustedSlots);
     }
 
-    /** @param unknown whether a stranger may be at the other end */
-    private void equip(
+    /** @param unknown whether an untrusted peer may be at the other end */
+    private void initPipeline(
             Channel channel, SslContext context, FrameDecoder decoder, Handshake handshake, boolean unknown) {
         NetworkConfig.Times times = environment.config().times();
         channels.add(channel);
@@ -325,7 +329,7 @@ final class Connector implements AutoCloseable {
             }
         });
         channel.pipeline()
-                .addLast(strangerTime.new Brake(reading -> isStranger(reading, unknown)))
+                .addLast(strangerTime.new Brake(reading -> isUntrusted(reading, unknown)))
                 .addLast(ssl)
                 .addLast(new IdleStateHandler(
                         times.idle().toMillis(), times.keepAlive().toMillis(), 0, TimeUnit.MILLISECONDS))
@@ -333,34 +337,34 @@ final class Connector implements AutoCloseable {
                 .addLast(handshake);
     }
 
-    private void dial(PeerId peer, Multiaddr address, boolean announced, Handshake.Ending ending) {
+    private void dial(PeerId peer, Multiaddr address, boolean announced, Handshake.Callback callback) {
         try {
             if (address.isName()) {
-                names.execute(() -> lookUp(peer, address, announced, ending));
+                names.execute(() -> lookUp(peer, address, announced, callback));
             } else {
-                connect(peer, address, address.resolve(), announced, ending);
+                connect(peer, address, address.resolve(), announced, callback);
             }
         } catch (UnknownHostException e) {
-            unreachable(address, Transport.reason(e), announced, ending);
+            unreachable(address, Transport.reason(e), announced, callback);
         } catch (RejectedExecutionException e) {
-            ending.ended(Handshake.Outcome.FAILED); // closing
+            callback.ended(Handshake.Outcome.FAILED); // closing
         }
     }
 
     /** Resolves a host name on its own thread, because this may take long. */
-    private void lookUp(PeerId peer, Multiaddr address, boolean announced, Handshake.Ending ending) {
+    private void lookUp(PeerId peer, Multiaddr address, boolean announced, Handshake.Callback callback) {
         try {
             InetSocketAddress socket = address.resolve();
-            control.execute(() -> connect(peer, address, socket, announced, ending));
+            control.execute(() -> connect(peer, address, socket, announced, callback));
         } catch (UnknownHostException e) {
-            unreachable(address, "no address for " + address.host(), announced, ending);
+            unreachable(address, "cannot resolve " + address.host(), announced, callback);
         } catch (RejectedExecutionException e) {
             LOG.debug("resolved {} after the network was closed", address);
         }
     }
 
     private void connect(
-            PeerId peer, Multiaddr address, InetSocketAddress socket, boolean announced, Handshake.Ending ending) {
+            PeerId peer, Multiaddr address, InetSocketAddress socket, boolean announced, Handshake.Callback callback) {
         if (closed) {
             return;
         }
@@ -369,7 +373,7 @@ final class Connector implements AutoCloseable {
                 .channel(Transport.BEST.connecting())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, oneReadATurn())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, oneReadPerTurn())
                 .option(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(environment.config().times().connect().toMillis()))
@@ -383,25 +387,25 @@ final class Connector implements AutoCloseable {
                 .addListener((ChannelFuture connected) -> {
                     if (connected.isSuccess()) {
                         FrameDecoder decoder = new FrameDecoder(environment.codec());
-                        equip(
+                        initPipeline(
                                 connected.channel(),
                                 tls.client(),
                                 decoder,
-                                Handshake.outgoing(environment, decoder, address.toString(), peer, ending),
+                                Handshake.outgoing(environment, decoder, address.toString(), peer, callback),
                                 !environment.peerTable().isNamed(peer)
                                         && !book.validators().contains(peer));
                     } else {
-                        unreachable(address, Transport.reason(connected.cause()), announced, ending);
+                        unreachable(address, Transport.reason(connected.cause()), announced, callback);
                     }
                 });
     }
 
-    private void unreachable(Multiaddr address, String reason, boolean announced, Handshake.Ending ending) {
+    private void unreachable(Multiaddr address, String reason, boolean announced, Handshake.Callback callback) {
         if (announced && !closed) {
-            String line = "not reached: " + reason + "; trying on";
+            String line = "unreachable: " + reason + "; retrying";
             environment.listener().refused(FailedConnection.of(address.toString(), false, line));
         }
-        ending.ended(Handshake.Outcome.FAILED);
+        callback.ended(Handshake.Outcome.FAILED);
     }
 
     /** Closes all connections and stops the threads, within about two seconds. */
@@ -409,13 +413,13 @@ final class Connector implements AutoCloseable {
     public void close() {
         closed = true;
         mdns.ifPresent(MulticastDns::close);
-        server.close().awaitUninterruptibly(STOP_MS);
-        channels.close().awaitUninterruptibly(STOP_MS);
+        server.close().awaitUninterruptibly(STOP_TIMEOUT_MS);
+        channels.close().awaitUninterruptibly(STOP_TIMEOUT_MS);
         stopThreads();
     }
 
     private void stopThreads() {
         names.shutdownNow();
-        group.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2 * STOP_MS);
+        group.shutdownGracefully(0, STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2 * STOP_TIMEOUT_MS);
     }
 }

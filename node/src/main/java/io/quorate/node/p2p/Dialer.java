@@ -31,14 +31,14 @@ import org.slf4j.LoggerFactory;
 final class Dialer {
     /** Opens a connection; reports the outcome once, on any thread. */
     interface Dial {
-        void dial(PeerId peer, Multiaddr address, boolean announced, Handshake.Ending ending);
+        void dial(PeerId peer, Multiaddr address, boolean announced, Handshake.Callback callback);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
     private static final int MAX_DOUBLINGS = 16;
 
-    /** The longest pause between dials of a validator is this many times shorter than that for other peers. */
-    private static final int VALIDATOR_URGENCY = 8;
+    /** The maximum backoff between dials of a validator is this many times shorter than that for other peers. */
+    private static final int VALIDATOR_BACKOFF_DIVISOR = 8;
 
     private static final int MAX_TARGETS = 4 * PeerBook.MAX_HEARD;
     private static final int DIALS_PER_TICK = 8;
@@ -88,10 +88,10 @@ final class Dialer {
 
     private long candidatesDialled;
 
-    /** Whether a stranger's host name was looked up in this round. Java keeps each answer for 30 s, however long it is. */
+    /** Whether an untrusted peer's host name was looked up in this round. Java keeps each answer for 30 s, however long it is. */
     private boolean nameDialled;
 
-    /** Address ranges that have no slot left for strangers; computed once per tick. */
+    /** Address ranges that have no slot left for untrusted peers; computed once per tick. */
     private Set<AddressRange> fullRanges = Set.of();
 
     Dialer(
@@ -113,7 +113,7 @@ final class Dialer {
         this.dial = dial;
         this.reserved = config.reserved();
         this.candidatesDialled =
-                System.nanoTime() - config.times().redialFirst().toNanos();
+                System.nanoTime() - config.times().initialBackoff().toNanos();
         this.next = loop.newSucceededFuture(null);
     }
 
@@ -210,7 +210,7 @@ final class Dialer {
             LOG.error("internal error while choosing peers to dial", e);
         }
         NetworkConfig.Times times = config.times();
-        long busy = Math.max(10, Math.min(250, times.redialFirst().toMillis() / 2));
+        long busy = Math.max(10, Math.min(250, times.initialBackoff().toMillis() / 2));
         // A lost peer triggers a tick at once, so an idle node with all its peers ticks rarely.
         next = loop.schedule(this::tick, dialsPending ? busy : times.peerCheck().toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -236,7 +236,7 @@ final class Dialer {
                         .count();
         fullRanges = peerTable.fullRanges();
         // Each new record causes a tick. So ticks limit neither the dials, nor how often the whole book is read.
-        if (now - candidatesDialled < config.times().redialFirst().toNanos() / 2) {
+        if (now - candidatesDialled < config.times().initialBackoff().toNanos() / 2) {
             dialsPending = true;
             return;
         }
@@ -267,7 +267,7 @@ final class Dialer {
             return;
         }
         target.open = false;
-        boolean lasted = now - target.openedAt > config.times().redialLongest().toNanos();
+        boolean lasted = now - target.openedAt > config.times().maxBackoff().toNanos();
         target.failures = lasted ? 0 : target.failures + 1;
         target.notBefore = now + delay(peer, target.failures - 1);
     }
@@ -277,7 +277,7 @@ final class Dialer {
             dialsPending = true;
             return false;
         }
-        if (peerTable.find(peer).filter(open -> !open.showsOldKey()).isPresent()
+        if (peerTable.find(peer).filter(open -> !open.provesOldKey()).isPresent()
                 || (!peerTable.isReserved(peer) && reputation.banned(peer).isPresent())) {
             return false;
         }
@@ -304,7 +304,7 @@ final class Dialer {
 
     private boolean hasFailed(Multiaddr address, long now) {
         Long failed = failedSites.get(new Site(address));
-        return failed != null && now - failed < config.times().redialLongest().toNanos();
+        return failed != null && now - failed < config.times().maxBackoff().toNanos();
     }
 
     /**
@@ -321,7 +321,7 @@ final class Dialer {
     private void ended(PeerId peer, Target target, Multiaddr address, Handshake.Outcome outcome) {
         long now = System.nanoTime();
         target.dialling = false;
-        if (outcome == Handshake.Outcome.FAILED || outcome == Handshake.Outcome.HOPELESS) {
+        if (outcome == Handshake.Outcome.FAILED || outcome == Handshake.Outcome.INCOMPATIBLE) {
             failedSites.remove(new Site(address)); // the map drops the entries inserted first
             failedSites.put(new Site(address), now);
         }
@@ -339,9 +339,9 @@ final class Dialer {
                 target.notBefore = now + delay(peer, target.failures++);
                 book.failed(peer);
             }
-            case HOPELESS -> {
+            case INCOMPATIBLE -> {
                 target.failures++;
-                target.notBefore = now + jittered(config.times().redialLongest());
+                target.notBefore = now + jittered(config.times().maxBackoff());
             }
         }
     }
@@ -351,12 +351,12 @@ final class Dialer {
     }
 
     /**
-     * The pause after failed dials, without jitter. A validator is dialled more often: one that starts from an old copy of
+     * The backoff after failed dials, without jitter. A validator is dialled more often: one that starts from an old copy of
      * its disk may wait only 10 s for others (consensus.md, Before the first vote of a process).
      */
     static Duration backOff(NetworkConfig.Times times, int failures, boolean validator) {
-        long longest = times.redialLongest().toMillis() / (validator ? VALIDATOR_URGENCY : 1);
-        long doubled = times.redialFirst().toMillis() << Math.max(0, Math.min(failures, MAX_DOUBLINGS));
+        long longest = times.maxBackoff().toMillis() / (validator ? VALIDATOR_BACKOFF_DIVISOR : 1);
+        long doubled = times.initialBackoff().toMillis() << Math.max(0, Math.min(failures, MAX_DOUBLINGS));
         return Duration.ofMillis(Math.max(1, Math.min(longest, doubled)));
     }
 

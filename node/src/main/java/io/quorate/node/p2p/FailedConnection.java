@@ -12,9 +12,9 @@ public record FailedConnection(String address, boolean inbound, Kind kind, Strin
     /** How to treat the failure. */
     public enum Kind {
         /** The peer closed the connection before it identified itself, as port scanners do. */
-        MUTE,
+        CLOSED_EARLY,
         /** The peer has another id than its address says, or is on another chain. Retrying does not help. */
-        STRANGER,
+        WRONG_PEER,
         /** Anything else. */
         OTHER
     }

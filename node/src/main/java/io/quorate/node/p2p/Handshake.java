@@ -45,11 +45,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         /** The handshake failed; a retry may succeed. */
         FAILED,
         /** The handshake cannot succeed until an operator changes something. */
-        HOPELESS
+        INCOMPATIBLE
     }
 
-    /** Told the outcome, once, on the event loop. */
-    interface Ending {
+    /** Receives the outcome, once, on the event loop. */
+    interface Callback {
         void ended(Outcome outcome);
     }
 
@@ -57,31 +57,35 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private final FrameDecoder decoder;
     private final String address;
     private final Optional<PeerId> expected;
-    private final Ending ending;
+    private final Callback callback;
     private @Nullable PeerId remote;
     private @Nullable Hello hello;
-    private Optional<PublicKey> shown = Optional.empty();
+    private Optional<PublicKey> provenKey = Optional.empty();
     private boolean ended;
     private @Nullable Future<?> timeout;
 
     private Handshake(
-            Environment environment, FrameDecoder decoder, String address, Optional<PeerId> expected, Ending ending) {
+            Environment environment,
+            FrameDecoder decoder,
+            String address,
+            Optional<PeerId> expected,
+            Callback callback) {
         this.environment = environment;
         this.decoder = decoder;
         this.address = address;
         this.expected = expected;
-        this.ending = ending;
+        this.callback = callback;
     }
 
     /** Creates the handshake with a peer that this node dialled. */
     static Handshake outgoing(
-            Environment environment, FrameDecoder decoder, String address, PeerId expected, Ending ending) {
-        return new Handshake(environment, decoder, address, Optional.of(expected), ending);
+            Environment environment, FrameDecoder decoder, String address, PeerId expected, Callback callback) {
+        return new Handshake(environment, decoder, address, Optional.of(expected), callback);
     }
 
     /** Creates the handshake with a peer that dialled this node. */
-    static Handshake incoming(Environment environment, FrameDecoder decoder, String address, Ending ending) {
-        return new Handshake(environment, decoder, address, Optional.empty(), ending);
+    static Handshake incoming(Environment environment, FrameDecoder decoder, String address, Callback callback) {
+        return new Handshake(environment, decoder, address, Optional.empty(), callback);
     }
 
     private boolean inbound() {
@@ -92,10 +96,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     public void handlerAdded(ChannelHandlerContext ctx) {
         long millis = environment.config().times().handshake().toMillis();
         timeout = ctx.executor()
-                .schedule(
-                        () -> fail(ctx, "the handshake took longer than " + millis + " ms"),
-                        millis,
-                        TimeUnit.MILLISECONDS);
+                .schedule(() -> fail(ctx, "handshake timeout after " + millis + " ms"), millis, TimeUnit.MILLISECONDS);
     }
 
     /** Cancels the timeout, which would otherwise keep the connection in memory. */
@@ -113,7 +114,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             if (completion.isSuccess()) {
                 secured(ctx);
             } else {
-                fail(ctx, isGone(completion.cause()), "TLS failed: " + rootMessage(completion.cause()));
+                fail(ctx, isClosedByPeer(completion.cause()), "TLS failed: " + rootMessage(completion.cause()));
             }
         }
     }
@@ -129,7 +130,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (expected.isPresent() && !expected.get().equals(peer)) {
             fail(
                     ctx,
-                    Kind.STRANGER,
+                    Kind.WRONG_PEER,
                     "expected peer " + expected.get() + " but found " + peer
                             + ": if you gave this address, correct its /p2p/ part");
             return;
@@ -143,9 +144,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 ? Optional.empty()
                 : environment.reputation().banned(peer);
         if (ban.isPresent()) {
-            refuse(
-                    ctx,
-                    new Refusal(Refusal.Cause.BANNED, "banned for " + ban.get().toSeconds() + " s more"));
+            refuse(ctx, Refusal.banned(ban.get(), Optional.empty()));
             return;
         }
         NetworkConfig config = environment.config();
@@ -155,7 +154,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 environment.listenPort(),
                 config.software(),
                 config.name());
-        shown = own.validator().map(Hello.ValidatorProof::key);
+        provenKey = own.validator().map(Hello.ValidatorProof::key);
         write(ctx, FrameKind.HELLO, own.encode());
     }
 
@@ -173,7 +172,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                 throw new IllegalArgumentException("a frame before TLS is complete");
             }
             switch (frame.kind()) {
-                case HELLO -> hello(ctx, peer, Hello.decode(frame.bytes()));
+                case HELLO -> hello(ctx, peer, frame.bytes());
                 case ACCEPT -> accepted(ctx, peer);
                 case REFUSE -> refusedBy(ctx, Refusal.decode(frame.bytes()));
                 case PING, PEERS, MESSAGE, BEGIN, MORE ->
@@ -184,10 +183,16 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void hello(ChannelHandlerContext ctx, PeerId peer, Hello theirs) {
+    private void hello(ChannelHandlerContext ctx, PeerId peer, byte[] encoded) {
         if (hello != null) {
             throw new IllegalArgumentException("a second hello");
         }
+        Optional<Refusal> incompatible = Hello.versionRefusal(encoded);
+        if (incompatible.isPresent()) {
+            refuse(ctx, incompatible.get());
+            return;
+        }
+        Hello theirs = Hello.decode(encoded);
         Optional<Refusal> refusal = theirs.refusal(environment.identity(), peer)
                 .or(() -> environment
                         .peerTable()
@@ -206,7 +211,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             throw new IllegalArgumentException("an accept without a hello");
         }
         PeerConnection connection =
-                new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs, shown);
+                new PeerConnection(environment, peer, ctx.channel(), address, inbound(), theirs, provenKey);
         Optional<Refusal> refusal = environment.peerTable().register(connection, old -> {
             if (old.isPresent()) {
                 if (old.get().isRenewedBy(theirs)) {
@@ -223,7 +228,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         ended = true;
-        ending.ended(Outcome.OPEN);
+        callback.ended(Outcome.OPEN);
         decoder.open();
         ctx.pipeline().replace(this, "peer", connection);
         connection.sendKnownPeers();
@@ -236,11 +241,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         String reason = "refused by the peer: " + refusal.reason();
         environment.listener().refused(new FailedConnection(address, inbound(), kind(refusal), reason));
-        end(ctx, refusal.cause().isPermanent() ? Outcome.HOPELESS : Outcome.FAILED);
+        end(ctx, outcome(refusal));
     }
 
     private static Kind kind(Refusal refusal) {
-        return refusal.cause() == Refusal.Cause.CHAIN ? Kind.STRANGER : Kind.OTHER;
+        return refusal.cause() == Refusal.Cause.CHAIN ? Kind.WRONG_PEER : Kind.OTHER;
     }
 
     /** Refuses the peer and reports it to the listener, unless the connection is only a duplicate. */
@@ -250,12 +255,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
         ended = true;
         write(ctx, FrameKind.REFUSE, refusal.encode()).addListener(ChannelFutureListener.CLOSE);
-        ending.ended(
-                switch (refusal.cause()) {
-                    case DUPLICATE -> Outcome.DUPLICATE;
-                    case VERSION, CHAIN -> Outcome.HOPELESS;
-                    case FULL, BANNED, OTHER -> Outcome.FAILED;
-                });
+        callback.ended(outcome(refusal));
+    }
+
+    private static Outcome outcome(Refusal refusal) {
+        if (refusal.cause() == Refusal.Cause.DUPLICATE) {
+            return Outcome.DUPLICATE;
+        }
+        return refusal.cause().isPermanent() ? Outcome.INCOMPATIBLE : Outcome.FAILED;
     }
 
     private static io.netty.channel.ChannelFuture write(ChannelHandlerContext ctx, FrameKind kind, byte[] content) {
@@ -278,7 +285,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     /** @param gone whether the peer closed or reset the connection */
     private void fail(ChannelHandlerContext ctx, boolean gone, String reason) {
-        fail(ctx, gone && inbound() && remote == null ? Kind.MUTE : Kind.OTHER, reason);
+        fail(ctx, gone && inbound() && remote == null ? Kind.CLOSED_EARLY : Kind.OTHER, reason);
     }
 
     private void fail(ChannelHandlerContext ctx, Kind kind, String reason) {
@@ -293,7 +300,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private void end(ChannelHandlerContext ctx, Outcome outcome) {
         if (!ended) {
             ended = true;
-            ending.ended(outcome);
+            callback.ended(outcome);
         }
         ctx.close();
     }
@@ -308,11 +315,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (cause instanceof PeerFaultException) {
             malformed(ctx, String.valueOf(cause.getMessage()));
         } else {
-            fail(ctx, isGone(cause), rootMessage(cause));
+            fail(ctx, isClosedByPeer(cause), rootMessage(cause));
         }
     }
 
-    private static boolean isGone(Throwable failure) {
+    private static boolean isClosedByPeer(Throwable failure) {
         Throwable root = root(failure);
         return root instanceof IOException && !(root instanceof SSLException);
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The operator's settings for the peer network.
  *
  * @param listen address on which the node accepts connections; port 0 chooses a free one
- * @param announced addresses that other nodes are told of; if empty, the node tells those that it finds out itself
+ * @param announced addresses to advertise; if empty, the node advertises those that it detects
  * @param bootnodes the first peers to ask for others; each with its peer id
  * @param reserved peers that are always connected and never banned; each with its peer id
  * @param reservedOnly whether to refuse all other peers
@@ -72,7 +72,7 @@ public record NetworkConfig(
                 Times.defaults());
     }
 
-    /** With other addresses to tell other nodes of. */
+    /** With other advertised addresses. */
     public NetworkConfig withAnnounced(List<Multiaddr> addresses) {
         return new NetworkConfig(
                 listen, addresses, bootnodes, reserved, reservedOnly, mdns, name, software, directory, limits, times);
@@ -94,7 +94,7 @@ public record NetworkConfig(
                 listen, announced, bootnodes, addresses, only, mdns, name, software, directory, limits, times);
     }
 
-    /** With or without a look for peers on the local network. */
+    /** With or without peer discovery on the local network. */
     public NetworkConfig withMdns(boolean wanted) {
         return new NetworkConfig(
                 listen, announced, bootnodes, reserved, reservedOnly, wanted, name, software, directory, limits, times);
@@ -182,25 +182,25 @@ public record NetworkConfig(
      * @param handshake timeout of the handshake
      * @param keepAlive a keep-alive frame is sent after this long without another frame to the peer
      * @param idle a peer is disconnected after this long without a frame from it
-     * @param redialFirst delay before the first retry; it doubles, with jitter
-     * @param redialLongest maximum retry delay, and the delay after a refusal that only an operator can fix
+     * @param initialBackoff delay before the first retry; it doubles, with jitter
+     * @param maxBackoff maximum retry delay, and the delay after a refusal that only an operator can fix
      * @param peerCheck interval of the check for missing peers while none is known to be missing; a lost connection triggers
      *     a check at once
      * @param exchange interval between exchanges of peer records
-     * @param banFirst duration of a first ban; it doubles
-     * @param banLongest maximum duration of a ban for faults
+     * @param initialBan duration of a first ban; it doubles
+     * @param maxBan maximum duration of a ban for faults
      */
     public record Times(
             Duration connect,
             Duration handshake,
             Duration keepAlive,
             Duration idle,
-            Duration redialFirst,
-            Duration redialLongest,
+            Duration initialBackoff,
+            Duration maxBackoff,
             Duration peerCheck,
             Duration exchange,
-            Duration banFirst,
-            Duration banLongest) {
+            Duration initialBan,
+            Duration maxBan) {
         /** Checks that all values are positive. */
         public Times {
             for (Duration each : List.of(
@@ -208,12 +208,12 @@ public record NetworkConfig(
                     handshake,
                     keepAlive,
                     idle,
-                    redialFirst,
-                    redialLongest,
+                    initialBackoff,
+                    maxBackoff,
                     peerCheck,
                     exchange,
-                    banFirst,
-                    banLongest)) {
+                    initialBan,
+                    maxBan)) {
                 if (each.toMillis() < 1) {
                     throw new IllegalArgumentException("a network time of " + each + " is too short");
                 }

@@ -24,7 +24,7 @@ final class OutboundQueue {
     /** Result of adding a message. */
     enum Offer {
         /** The message is queued. */
-        TAKEN,
+        QUEUED,
         /** The lane is full: the message is dropped. */
         DROPPED,
         /** The lane of votes is full: the peer must be disconnected. */
@@ -89,18 +89,18 @@ final class OutboundQueue {
     private final QueueLane bulk;
     private final AtomicLong dropped = new AtomicLong();
     private final SendBudget budget;
-    private final BooleanSupplier stranger;
+    private final BooleanSupplier untrusted;
     private volatile boolean closed;
 
     /**
      * Creates an empty queue.
      *
-     * @param budget shared by the bulk lanes of all peers, and by the other lanes of strangers
-     * @param stranger whether the peer is currently neither a validator nor reserved, and gets little of the budget
+     * @param budget shared by the bulk lanes of all peers, and by the other lanes of untrusted peers
+     * @param untrusted whether the peer is currently neither a validator nor reserved, and gets little of the budget
      */
-    OutboundQueue(NetworkConfig.Limits limits, SendBudget budget, BooleanSupplier stranger) {
+    OutboundQueue(NetworkConfig.Limits limits, SendBudget budget, BooleanSupplier untrusted) {
         this.budget = budget;
-        this.stranger = stranger;
+        this.untrusted = untrusted;
         this.votes = new QueueLane(limits.votesBytes(), limits.queuedMessages());
         this.proposals = new QueueLane(limits.proposalsBytes(), limits.queuedMessages());
         this.bulk = new QueueLane(limits.bulkBytes(), limits.queuedMessages());
@@ -109,7 +109,7 @@ final class OutboundQueue {
     /** Adds a message. Any thread. */
     Offer offer(MessageKind kind, byte[] bytes) {
         return switch (Priority.of(kind)) {
-            case VOTES -> tryAdd(votes, kind, bytes) ? Offer.TAKEN : Offer.OVERFLOW;
+            case VOTES -> tryAdd(votes, kind, bytes) ? Offer.QUEUED : Offer.OVERFLOW;
             case PROPOSALS -> {
                 while (!tryAdd(proposals, kind, bytes)) {
                     dropped.incrementAndGet();
@@ -117,11 +117,11 @@ final class OutboundQueue {
                         yield Offer.DROPPED; // the only message left is being sent
                     }
                 }
-                yield Offer.TAKEN;
+                yield Offer.QUEUED;
             }
             case BULK -> {
                 if (tryAdd(bulk, kind, bytes)) {
-                    yield Offer.TAKEN;
+                    yield Offer.QUEUED;
                 }
                 dropped.incrementAndGet();
                 yield Offer.DROPPED;
@@ -129,19 +129,19 @@ final class OutboundQueue {
         };
     }
 
-    /** Adds a message to a lane. Strangers have lower limits: many of them that do not read must not exhaust the memory. */
+    /** Adds a message to a lane. Untrusted peers have lower limits: many of them that do not read must not exhaust the memory. */
     private boolean tryAdd(QueueLane lane, MessageKind kind, byte[] bytes) {
         long queued = lane.bytes.get();
-        // A follower that reads gets one message at a time even while other strangers hold the whole budget.
+        // A follower that reads gets one message at a time even while other untrusted peers hold the whole budget.
         boolean free = lane == bulk
-                ? queued == 0 && bytes.length <= SendBudget.STRANGER_BYTES
+                ? queued == 0 && bytes.length <= SendBudget.UNTRUSTED_BYTES
                 : queued == 0 || queued + bytes.length <= SendBudget.FREE_BYTES;
-        boolean limited = !free && stranger.getAsBoolean();
+        boolean limited = !free && untrusted.getAsBoolean();
         int charge = limited || (lane == bulk && !free) ? bytes.length : 0;
         if (charge > 0 && !budget.tryTake(charge, limited)) {
             return false;
         }
-        long limit = limited ? Math.min(lane.maxBytes, SendBudget.STRANGER_BYTES) : lane.maxBytes;
+        long limit = limited ? Math.min(lane.maxBytes, SendBudget.UNTRUSTED_BYTES) : lane.maxBytes;
         if (!lane.tryAdd(new Queued(kind, bytes, charge, limited), limit)) {
             budget.release(charge, limited);
             return false;

@@ -14,6 +14,7 @@ import io.quorate.node.p2p.connection.MessageReader;
 import io.quorate.node.p2p.connection.PeerFaultException;
 import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.node.transport.Origin;
@@ -51,7 +52,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
      * Burst of frames that carry no message. An honest peer sends one every few seconds, and forwards some records when
      * many peers connect at once.
      */
-    private static final int TRANSPORT_FRAMES = 200;
+    private static final int TRANSPORT_FRAME_BURST = 200;
 
     private static final Duration TRANSPORT_FRAME_INTERVAL = Duration.ofMillis(50);
 
@@ -62,21 +63,22 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private final boolean inbound;
     private final Hello hello;
     /** The validator key that this node proved in its own hello. */
-    private final Optional<PublicKey> shown;
+    private final Optional<PublicKey> provenKey;
 
     private final Origin origin;
     private final OutboundQueue queue;
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicLong bytesIn = new AtomicLong();
     private final AtomicLong bytesOut = new AtomicLong();
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long lastReadNanos = System.nanoTime();
     /** Whether the connection no longer sends and receives. */
     private volatile boolean closing;
     /** The connection that replaces this one, and gets its queued messages. */
     private volatile @Nullable PeerConnection successor;
     // event loop only
     private final MessageReader messages;
-    private final TokenBucket transport = new TokenBucket(TRANSPORT_FRAMES, TRANSPORT_FRAME_INTERVAL, System::nanoTime);
+    private final TokenBucket transport =
+            new TokenBucket(TRANSPORT_FRAME_BURST, TRANSPORT_FRAME_INTERVAL, System::nanoTime);
     private @Nullable Future<?> closeTimer;
     private int stalledChecks;
     /** The peer has chosen another connection, which is not in the peer table yet. */
@@ -89,8 +91,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             String address,
             boolean inbound,
             Hello hello,
-            Optional<PublicKey> shown) {
-        this.shown = shown;
+            Optional<PublicKey> provenKey) {
+        this.provenKey = provenKey;
         this.environment = environment;
         this.id = id;
         this.channel = channel;
@@ -98,36 +100,36 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         this.inbound = inbound;
         this.hello = hello;
         this.origin = Origin.of(channel.remoteAddress());
-        this.queue = new OutboundQueue(environment.config().limits(), environment.sendBudget(), this::isStranger);
+        this.queue = new OutboundQueue(environment.config().limits(), environment.sendBudget(), this::isUntrusted);
         this.messages = new MessageReader(
                 environment.codec(),
                 environment.traffic(),
                 environment.partial(),
-                this::isStranger,
+                this::isUntrusted,
                 task -> channel.eventLoop().execute(task));
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        if (isStranger() && channel.isActive()) {
+        if (isUntrusted() && channel.isActive()) {
             // After a plain close, the kernel would keep megabytes for minutes for a peer that does not read.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
     }
 
     /** Whether the peer is neither a validator of the current set nor reserved. */
-    boolean isStranger() {
-        return !environment.peerTable().isProven(id, hello);
+    boolean isUntrusted() {
+        return !environment.peerTable().isTrusted(id, hello);
     }
 
     /** Whether this node has rotated its validator key since the connection began. */
-    boolean showsOldKey() {
-        return !shown.equals(environment.identity().validator().get().map(Signer::publicKey));
+    boolean provesOldKey() {
+        return !provenKey.equals(environment.identity().validator().get().map(Signer::publicKey));
     }
 
     /** Whether a new connection with this hello shows a new validator key of either side. */
     boolean isRenewedBy(Hello newer) {
-        return showsOldKey() || !validatorKey().equals(newer.validator().map(Hello.ValidatorProof::key));
+        return provesOldKey() || !validatorKey().equals(newer.validator().map(Hello.ValidatorProof::key));
     }
 
     PeerId id() {
@@ -151,7 +153,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         return channel.remoteAddress();
     }
 
-    /** Where it comes from. */
+    /** The peer's host and network. */
     Origin origin() {
         return origin;
     }
@@ -161,21 +163,18 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     private Duration silence() {
-        return Duration.ofNanos(System.nanoTime() - heardNanos);
+        return Duration.ofNanos(System.nanoTime() - lastReadNanos);
     }
 
-    /** Whether the peer's process still runs, as far as its frames show: at least a keep-alive would have come. */
+    /** Whether a frame arrived within the keep-alive interval. */
     boolean isAlive() {
         Duration keepAlive = environment.config().times().keepAlive();
         return !closing && channel.isActive() && silence().compareTo(keepAlive.plusSeconds(1)) < 0;
     }
 
-    /** What a process is told that has the same node key as the one at this connection. */
-    Refusal refusalOfTwin() {
-        return new Refusal(
-                Refusal.Cause.OTHER,
-                "another process with the same node key is connected, at " + address
-                        + ": if both run, stop the copy, and give it a new base path and keys of its own");
+    /** Refusal for a second connection with this node key. */
+    Refusal nodeKeyInUse() {
+        return Refusal.of(Refusal.Cause.NODE_KEY_IN_USE, "The connected one is at " + address);
     }
 
     PeerInfo info() {
@@ -192,7 +191,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
                 bytesOut.get(),
                 queue.bytes(),
                 queue.dropped(),
-                environment.reputation().points(id));
+                environment.reputation().penaltyScore(id));
     }
 
     /** Queues a message. Any thread. */
@@ -201,22 +200,26 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         switch (queue.offer(kind, bytes)) {
-            case TAKEN -> wake();
+            case QUEUED -> wake();
             case DROPPED -> {}
-            case OVERFLOW -> cutOff("it does not read its votes");
+            case OVERFLOW -> disconnect("its send queue of votes is full");
         }
     }
 
-    /** Sends peer records, unless the peer is slow to read. Any thread. */
-    void sendRecords(List<PeerRecord> records) {
+    private void sendRecords(List<PeerRecord> records) {
         if (!records.isEmpty()) {
-            byte[] encoded = PeerRecord.encode(records);
-            channel.eventLoop().execute(() -> {
-                if (channel.isWritable()) {
-                    writeControl(FrameKind.PEERS, encoded);
-                }
-            });
+            sendPeers(PeersMessage.of(records));
         }
+    }
+
+    /** Sends a message of peer exchange, unless the peer is slow to read. Any thread. */
+    void sendPeers(PeersMessage message) {
+        byte[] encoded = message.encode();
+        channel.eventLoop().execute(() -> {
+            if (channel.isWritable()) {
+                writeControl(FrameKind.PEERS, encoded);
+            }
+        });
     }
 
     /** Sends this node's record and a sample of others. Any thread. */
@@ -244,10 +247,11 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         successor = other;
         channel.eventLoop().execute(() -> {
             drain();
-            // After a restart of the peer nobody reads this connection. Whoever does read it has a twin.
+            // After a restart of the peer nobody reads this connection. If a process does, it shares its node key with
+            // another.
             Refusal duplicate = other.hello().instance() == hello().instance()
-                    ? new Refusal(Refusal.Cause.DUPLICATE, "another connection is kept")
-                    : other.refusalOfTwin();
+                    ? Refusal.of(Refusal.Cause.DUPLICATE)
+                    : other.nodeKeyInUse();
             channel.writeAndFlush(Frame.encode(channel.alloc(), FrameKind.REFUSE, duplicate.encode()));
             if (retiring) {
                 channel.close();
@@ -261,7 +265,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (closeTimer != null || !channel.isActive()) {
             return;
         }
-        if (isStranger() && !environment.peerTable().mayWaitToClose(channel)) {
+        if (isUntrusted() && !environment.peerTable().mayWaitToClose(channel)) {
             channel.close();
         } else {
             closeTimer = channel.eventLoop().schedule(() -> channel.close(), CLOSE_DELAY_MS, TimeUnit.MILLISECONDS);
@@ -269,10 +273,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** Closes the connection without telling the peer. Any thread. */
-    void cutOff(String reason) {
+    void disconnect(String reason) {
         if (!closing) {
             closing = true;
-            LOG.debug("cut off {} at {}: {}", id.shortText(), address, reason);
+            LOG.debug("disconnecting {} at {}: {}", id.shortText(), address, reason);
         }
         channel.close();
     }
@@ -329,13 +333,13 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) {
         if (!environment.peerTable().isConnected(id)) {
-            // Nobody would release what its messages take.
-            cutOff("the connection that replaced this one has ended");
+            // The memory of its messages would never be released.
+            disconnect("the connection that replaced this one has ended");
         }
         if (closing) {
             return;
         }
-        heardNanos = System.nanoTime();
+        lastReadNanos = System.nanoTime();
         bytesIn.addAndGet(Frame.HEADER_BYTES + frame.content().readableBytes());
         if (!frame.kind().carriesMessage() && !transport.tryTake()) {
             fault(PeerFault.FLOOD, "too many " + frame.kind() + " frames");
@@ -379,7 +383,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return; // the channel is closed already
         }
-        PeerExchange.Sender sender = new PeerExchange.Sender(id, remote.getAddress(), isStranger());
+        PeerExchange.Sender sender = new PeerExchange.Sender(id, remote.getAddress(), isUntrusted());
         PeerExchange.Received received = environment.peerExchange().receive(sender, bytes);
         sendRecords(received.answer());
         if (!received.forward().isEmpty()) {
@@ -393,7 +397,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (refusal.cause() != Refusal.Cause.DUPLICATE) {
             String reason = "refused by the peer: " + refusal.reason();
             environment.listener().refused(FailedConnection.of(address, inbound, reason));
-            cutOff(refusal.reason());
+            disconnect(refusal.reason());
         } else if (successor != null) {
             channel.close();
         } else {
@@ -404,7 +408,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
 
     private void fault(PeerFault peerFault, String reason) {
         environment.penalties().penalize(id, peerFault, reason);
-        cutOff(reason);
+        disconnect(reason);
     }
 
     @Override
@@ -420,7 +424,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (event instanceof IdleStateEvent idle) {
             switch (idle.state()) {
                 case READER_IDLE ->
-                    cutOff("nothing came for " + environment.config().times().idle());
+                    disconnect(
+                            "idle timeout after " + environment.config().times().idle());
                 case WRITER_IDLE -> keepAlive();
                 case ALL_IDLE -> {}
             }
@@ -435,7 +440,7 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         }
         NetworkConfig.Times times = environment.config().times();
         if (++stalledChecks > times.idle().toMillis() / times.keepAlive().toMillis()) {
-            cutOff("it has read nothing for " + times.idle());
+            disconnect("write timeout after " + times.idle());
         }
     }
 
@@ -464,10 +469,10 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
         if (cause instanceof PeerFaultException) {
             fault(PeerFault.MALFORMED, String.valueOf(cause.getMessage()));
         } else if (cause instanceof java.io.IOException || cause instanceof io.netty.handler.codec.DecoderException) {
-            cutOff("the connection broke: " + Transport.reason(cause));
+            disconnect("connection error: " + Transport.reason(cause));
         } else {
             LOG.error("internal error while serving peer {}", id, cause);
-            cutOff("internal error");
+            disconnect("internal error");
         }
     }
 }

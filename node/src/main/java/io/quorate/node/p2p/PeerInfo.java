@@ -14,13 +14,13 @@ import java.util.Optional;
  * @param reserved whether the operator reserved the peer
  * @param software the peer's program, as the peer claims; printable
  * @param name the peer's name, as the peer claims; printable, may be empty
- * @param validator the consensus key that vouched for the peer; it may be outside the current set
+ * @param validator the consensus key that signed the peer's id; it may be outside the current set
  * @param silence time since the last frame came from the peer, which sends one every few seconds
  * @param bytesIn bytes of received frames
  * @param bytesOut bytes of sent frames
  * @param queuedBytes bytes waiting to be sent
  * @param dropped messages dropped because a queue was full
- * @param faultPoints points for recent faults (network.md, Defence)
+ * @param faultPoints penalty score for recent faults (network.md, Defence)
  */
 public record PeerInfo(
         PeerId id,

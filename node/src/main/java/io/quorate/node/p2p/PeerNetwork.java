@@ -59,7 +59,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         /** A peer was banned for a time because of this fault. */
         void banned(PeerId peer, PeerFault peerFault, String reason, Duration time);
 
-        /** The number by which the time of strangers is divided now: above 1 while the node sheds load. */
+        /** The current divisor of the CPU time for untrusted peers: above 1 while the node sheds load. */
         default int shedding() {
             return 1;
         }
@@ -100,7 +100,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         this.book = new PeerBook(identity, random);
         this.peerTable = new PeerTable(id(), config);
         this.reputation = new Reputation(
-                Clock.systemUTC(), config.times().banFirst(), config.times().banLongest());
+                Clock.systemUTC(), config.times().initialBan(), config.times().maxBan());
     }
 
     /**
@@ -160,8 +160,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
             connector().environment().listener().banned(peer, peerFault, reason, time);
             peerTable
                     .find(peer)
-                    .ifPresent(connection -> connection.refuse(
-                            new Refusal(Refusal.Cause.BANNED, "banned for " + time.toSeconds() + " s: " + reason)));
+                    .ifPresent(connection -> connection.refuse(Refusal.banned(time, Optional.of(peerFault))));
         });
     }
 
@@ -187,8 +186,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
         if (config.reservedOnly()) {
             peerTable.connections().stream()
                     .filter(connection -> !peerTable.isReserved(connection.id()))
-                    .forEach(connection ->
-                            connection.refuse(new Refusal(Refusal.Cause.FULL, "only reserved nodes are taken")));
+                    .forEach(connection -> connection.refuse(Refusal.of(Refusal.Cause.RESERVED_ONLY)));
         }
     }
 
@@ -200,10 +198,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
             return false;
         }
         reputation.ban(peer, time);
-        peerTable
-                .find(peer)
-                .ifPresent(connection -> connection.refuse(
-                        new Refusal(Refusal.Cause.BANNED, "banned for " + time.toSeconds() + " s by the operator")));
+        peerTable.find(peer).ifPresent(connection -> connection.refuse(Refusal.banned(time, Optional.empty())));
         return true;
     }
 
@@ -228,7 +223,7 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Shows the peers this node's new validator key. A connection proves the key of its beginning, so each is replaced.
+     * Announces this node's new validator key. A connection proves only the key of its handshake, so each is replaced.
      * The old connection carries messages until the new one is open, if this node can dial the peer.
      */
     public void reintroduce() {
@@ -251,17 +246,17 @@ public final class PeerNetwork implements Network, AutoCloseable {
     }
 
     /**
-     * Where a peer is connected from, if it is a stranger: neither a validator of the current set nor reserved. Anybody
-     * can create the keys of strangers, so all of them together get a limited part of the node's resources.
+     * The origin of a peer, if it is untrusted: neither a validator of the current set nor reserved. Anybody
+     * can create the keys of untrusted peers, so all of them together get a limited part of the node's resources.
      */
-    public Optional<Origin> stranger(PeerId peer) {
+    public Optional<Origin> untrustedOrigin(PeerId peer) {
         if (peerTable.isReserved(peer)) {
             return Optional.empty();
         }
         return peerTable
                 .find(peer)
                 .map(connection ->
-                        connection.isStranger() ? Optional.of(connection.origin()) : Optional.<Origin>empty())
+                        connection.isUntrusted() ? Optional.of(connection.origin()) : Optional.<Origin>empty())
                 .orElse(Optional.of(Origin.UNKNOWN));
     }
 

@@ -37,7 +37,7 @@ final class PeerTable {
      */
     private static final int OUTBOUND_RANGE_DIVISOR = 8;
 
-    /** Number of strangers' connections that may wait for their peer to close them. They take descriptors, but no slots. */
+    /** Number of untrusted peers' connections that may wait for their peer to close them. They take descriptors, but no slots. */
     static final int MAX_CLOSING = 32;
 
     /**
@@ -67,7 +67,7 @@ final class PeerTable {
         return addresses.stream().flatMap(address -> address.peer().stream()).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Counts a stranger's connection as one that waits to be closed, until it is. False if too many wait. */
+    /** Counts an untrusted peer's connection as one that waits to be closed, until it is. False if too many wait. */
     boolean mayWaitToClose(Channel channel) {
         if (!closing.tryAcquire()) {
             return false;
@@ -134,7 +134,7 @@ final class PeerTable {
     /**
      * Whether the peer is a validator of the current set or reserved. Anybody can create the keys of any other peer.
      */
-    boolean isProven(PeerId peer, Hello hello) {
+    boolean isTrusted(PeerId peer, Hello hello) {
         return isReserved(peer)
                 || hello.validator()
                         .filter(proof -> validators.contains(proof.key()))
@@ -151,31 +151,29 @@ final class PeerTable {
         return refusalBySlots(peer, inbound, hello, remote)
                 .or(() -> find(peer)
                         .filter(existing -> hello.instance() != existing.hello().instance() && existing.isAlive())
-                        .map(PeerConnection::refusalOfTwin));
+                        .map(PeerConnection::nodeKeyInUse));
     }
 
     private Optional<Refusal> refusalBySlots(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
         PeerConnection existing = open.get(peer);
         if (existing != null && !isPreferred(peer, inbound, hello, existing)) {
-            return Optional.of(new Refusal(Refusal.Cause.DUPLICATE, "already connected"));
+            return Optional.of(Refusal.of(Refusal.Cause.DUPLICATE));
         }
         if (config.reservedOnly() && !isReserved(peer)) {
-            return Optional.of(new Refusal(Refusal.Cause.FULL, "only reserved nodes are taken"));
+            return Optional.of(Refusal.of(Refusal.Cause.RESERVED_ONLY));
         }
         if (!isNamed(peer) && othersWithKey(peer, hello) >= MAX_NODES_PER_VALIDATOR) {
-            return Optional.of(new Refusal(
-                    Refusal.Cause.FULL,
-                    MAX_NODES_PER_VALIDATOR + " other nodes with this validator key are connected"));
+            return Optional.of(Refusal.of(Refusal.Cause.VALIDATOR_KEY_IN_USE));
         }
         if (!needsSlot(peer, inbound, hello)) {
             return Optional.empty();
         }
         if (isFull(inbound)
                 && !(inbound && connectionToReplace(Origin.of(remote)).isPresent())) {
-            return Optional.of(new Refusal(Refusal.Cause.FULL, "all slots are taken"));
+            return Optional.of(Refusal.of(Refusal.Cause.FULL));
         }
         if (!inbound && fullRanges().contains(Origin.of(remote).network())) {
-            return Optional.of(new Refusal(Refusal.Cause.FULL, "all slots for peers of its address range are taken"));
+            return Optional.of(Refusal.of(Refusal.Cause.RANGE_FULL));
         }
         return Optional.empty();
     }
@@ -245,8 +243,7 @@ final class PeerTable {
         }
         if (connection.inbound() && isFull(true) && needsSlot(connection.id(), true, connection.hello())) {
             connectionToReplace(connection.origin())
-                    .ifPresent(other -> other.refuse(
-                            new Refusal(Refusal.Cause.FULL, "its slot is needed for a peer of another address")));
+                    .ifPresent(other -> other.refuse(Refusal.of(Refusal.Cause.EVICTED)));
         }
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
         PeerConnection old = changed.put(connection.id(), connection);
@@ -288,7 +285,7 @@ final class PeerTable {
      * the validator's slot.
      */
     private boolean hasOwnSlot(PeerId peer, Hello hello) {
-        return isNamed(peer) || (isProven(peer, hello) && othersWithKey(peer, hello) == 0);
+        return isNamed(peer) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);
     }
 
     /** Number of other connected peers that proved the validator key of this hello. */

@@ -12,7 +12,7 @@
  *
  *   Dialer (one event loop): reserved nodes, bootnodes, PeerBook  - dials with back-off, within the PeerTable's slots
  *   PeerExchange: exchanges signed peer records                   - fills the PeerBook
- *   Reputation: faults add points, points lead to bans
+ *   Reputation: faults raise a penalty score, which leads to a ban
  * </pre>
  *
  * <p>Invariants: TLS proves a peer's id; nothing that the peer says does. A peer in the handshake uses a small, fixed

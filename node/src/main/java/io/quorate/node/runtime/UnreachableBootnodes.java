@@ -52,7 +52,7 @@ final class UnreachableBootnodes {
         if (connection.inbound() || !bootnodes.contains(connection.address())) {
             return;
         }
-        if (connection.kind() == FailedConnection.Kind.STRANGER) {
+        if (connection.kind() == FailedConnection.Kind.WRONG_PEER) {
             refusals.put(connection.address(), connection.reason());
         } else {
             refusals.remove(connection.address());

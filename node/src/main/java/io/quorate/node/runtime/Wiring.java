@@ -169,7 +169,7 @@ final class Wiring {
                 new Ingress(verifier, keys.validator()::holds, certified, unverified.of(Holder.NEXT_EPOCH)::resize),
                 inbox,
                 certified,
-                network::stranger,
+                network::untrustedOrigin,
                 network::validator,
                 transaction -> filter.dropsUntrusted(
                         transaction, new BlockTime(System.currentTimeMillis()), diskReserve.isReached()),
@@ -260,7 +260,7 @@ final class Wiring {
                         unreachableBootnodes,
                         snapshots,
                         shedding,
-                        peer -> network.stranger(peer).isPresent(),
+                        peer -> network.untrustedOrigin(peer).isPresent(),
                         peerLog,
                         instruments.metrics()),
                 config);

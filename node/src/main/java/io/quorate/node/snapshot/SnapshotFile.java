@@ -1,5 +1,8 @@
 package io.quorate.node.snapshot;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.node.config.Chains;
@@ -30,6 +33,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +45,10 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * A snapshot as one file, which another node can start from. It holds what peers send each other: a reply with an offer, then parts,
- * each after its length of 4 bytes. A length of 0 and a CRC32C of 8 bytes end the file.
+ * A snapshot as one file, which another node can start from. {@code snapshot.proto} describes its format.
  */
 public final class SnapshotFile {
-    private static final byte[] MAGIC = "quorate snapshot 2\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "quorate snapshot file 1\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final String DOWNLOAD_ADVICE = "it is damaged or of another chain, so get it again";
 
@@ -93,8 +96,8 @@ public final class SnapshotFile {
                 }
             }
             write(out, view, ChainSnapshots.PROVEN);
-            out.writeInt(0);
-            out.writeLong(sum.getValue());
+            out.write(0);
+            out.writeInt((int) sum.getValue());
         }
         return header;
     }
@@ -115,9 +118,9 @@ public final class SnapshotFile {
     }
 
     private static void write(DataOutputStream out, SnapshotContent content) throws IOException {
-        byte[] bytes = SnapshotContent.encode(content);
-        out.writeInt(bytes.length);
-        out.write(bytes);
+        CodedOutputStream delimited = CodedOutputStream.newInstance(out);
+        delimited.writeByteArrayNoTag(SnapshotContent.encode(content));
+        delimited.flush();
     }
 
     /**
@@ -138,7 +141,10 @@ public final class SnapshotFile {
             try {
                 readState(in, restoration, offer);
                 // The proofs cover the state, but not all bytes around it.
-                if (sum.getValue() != in.readLong()) {
+                byte[] expected = ByteBuffer.allocate(Integer.BYTES)
+                        .putInt((int) sum.getValue())
+                        .array();
+                if (!Arrays.equals(expected, in.readNBytes(Integer.BYTES + 1))) {
                     throw damaged("its checksum is wrong");
                 }
                 restoration.seal(offer).ifPresent(SnapshotFile::refuse);
@@ -163,7 +169,8 @@ public final class SnapshotFile {
 
     private static Offer verifiedOffer(DataInputStream in, SnapshotVerifier verifier) throws IOException {
         if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
-            throw damaged("this is no snapshot of this version");
+            throw new IllegalArgumentException(
+                    "not a snapshot file of this version of quorate: check the path, or use the version that exported it");
         }
         Reply proof = next(in).filter(Reply.class::isInstance)
                 .map(Reply.class::cast)
@@ -202,14 +209,14 @@ public final class SnapshotFile {
 
     private static Optional<SnapshotContent> next(DataInputStream in) throws IOException {
         try {
-            int length = in.readInt();
+            int length = CodedInputStream.readRawVarint32(in.readUnsignedByte(), in);
             if (length < 0 || length > 2 * SnapshotMessage.MAX_BYTES + Receipt.MAX_BYTES) {
                 throw new IllegalArgumentException("a length is invalid");
             }
             byte[] bytes = new byte[length];
             in.readFully(bytes);
             return length == 0 ? Optional.empty() : Optional.of(SnapshotContent.decode(bytes));
-        } catch (EOFException e) {
+        } catch (EOFException | InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("the file is truncated; " + DOWNLOAD_ADVICE, e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + "; " + DOWNLOAD_ADVICE, e);

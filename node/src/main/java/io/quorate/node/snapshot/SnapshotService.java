@@ -121,7 +121,7 @@ public final class SnapshotService implements AutoCloseable {
     }
 
     private boolean isTrusted(PeerId peer) {
-        return network.stranger(peer).isEmpty();
+        return network.untrustedOrigin(peer).isEmpty();
     }
 
     /** Takes snapshots of the store from now on, every {@code interval} heights. Call this before the replica starts. */

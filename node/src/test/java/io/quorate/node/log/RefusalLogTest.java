@@ -32,8 +32,8 @@ class RefusalLogTest {
     @Test
     void connectionsClosedWithoutDataAreNotLogged() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(log.shouldWarn(
-                            new FailedConnection("/ip4/192.0.2.1/tcp/1", true, FailedConnection.Kind.MUTE, "closed")))
+            assertThat(log.shouldWarn(new FailedConnection(
+                            "/ip4/192.0.2.1/tcp/1", true, FailedConnection.Kind.CLOSED_EARLY, "closed")))
                     .isFalse();
         }
         advance(120);

@@ -7,6 +7,7 @@ import io.quorate.node.p2p.discovery.OwnRecord;
 import io.quorate.node.p2p.discovery.PeerBook;
 import io.quorate.node.p2p.discovery.PeerExchange;
 import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.discovery.Reputation;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
@@ -36,8 +37,8 @@ class DialerTest {
                     new PeerTable(own.peerId(), config),
                     new Reputation(
                             Clock.systemUTC(),
-                            config.times().banFirst(),
-                            config.times().banLongest()),
+                            config.times().initialBan(),
+                            config.times().maxBan()),
                     new PeerBook(TestPeer.identity(1), new Random(1)),
                     new Random(1),
                     (peer, address, announced, ending) -> {});
@@ -100,7 +101,7 @@ class DialerTest {
 
             for (int i = 10; i < 50; i++) {
                 PeerRecord record = PeerRecord.sign(TestPeer.identity(i), 1, List.of(TestPeer.addressOf(i, i)));
-                exchange.receive(stranger, PeerRecord.encode(List.of(record)));
+                exchange.receive(stranger, PeersMessage.of(List.of(record)).encode());
                 loop.submit(() -> {}).syncUninterruptibly();
             }
 
@@ -129,7 +130,8 @@ class DialerTest {
                 Multiaddr name = Multiaddr.parse("/dns4/host" + i + ".example/tcp/30333");
                 exchange.receive(
                         new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true),
-                        PeerRecord.encode(List.of(PeerRecord.sign(TestPeer.identity(i), 1, List.of(name)))));
+                        PeersMessage.of(List.of(PeerRecord.sign(TestPeer.identity(i), 1, List.of(name))))
+                                .encode());
             }
             AtomicInteger dials = new AtomicInteger();
 

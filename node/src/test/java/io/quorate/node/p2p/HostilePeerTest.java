@@ -12,6 +12,7 @@ import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.Priority;
 import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.protocol.codec.Limits;
@@ -29,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -64,7 +66,7 @@ class HostilePeerTest {
                     }
                 }
                 Event.Refused refused = alice.awaitNth(i, Event.Refused.class, event -> true);
-                assertThat(refused.connection().kind()).isEqualTo(FailedConnection.Kind.MUTE);
+                assertThat(refused.connection().kind()).isEqualTo(FailedConnection.Kind.CLOSED_EARLY);
                 assertThat(refused.connection().inbound()).isTrue();
             }
             try (Socket socket = connect(alice)) {
@@ -80,10 +82,10 @@ class HostilePeerTest {
         try (TestPeer alice =
                         TestPeer.start(1, config -> config.withTimes(TestPeer.timeouts(Duration.ofSeconds(3), LONG)));
                 Socket silent = connect(alice)) {
-            alice.await(Event.Refused.class, event -> event.reason().contains("the handshake took longer"));
+            alice.await(Event.Refused.class, event -> event.reason().contains("handshake timeout"));
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
             try (RawPeer mute = new RawPeer(9, alice.socket())) {
-                alice.awaitNth(2, Event.Refused.class, event -> event.reason().contains("the handshake took longer"));
+                alice.awaitNth(2, Event.Refused.class, event -> event.reason().contains("handshake timeout"));
                 assertThat(mute.readToTheEnd()).contains(FrameKind.HELLO);
             }
             alice.awaitThat(() -> alice.network().handshakes() == 0);
@@ -127,8 +129,9 @@ class HostilePeerTest {
             alice.network().validators(Set.of(validator.publicKey()));
             sender.send(
                     FrameKind.PEERS,
-                    PeerRecord.encode(
-                            List.of(PeerRecord.sign(TestPeer.identity(2, validator), 1, List.of(bob.address())))));
+                    PeersMessage.of(List.of(
+                                    PeerRecord.sign(TestPeer.identity(2, validator), 1, List.of(bob.address()))))
+                            .encode());
             alice.awaitConnected(bob);
 
             try (Socket slow = connect(alice);
@@ -167,7 +170,7 @@ class HostilePeerTest {
     @Test
     void framesWithoutMessagesAreRateLimited() throws IOException {
         try (TestPeer alice = TestPeer.start(1)) {
-            byte[] duplicate = new Refusal(Refusal.Cause.DUPLICATE, "").encode();
+            byte[] duplicate = Refusal.of(Refusal.Cause.DUPLICATE).encode();
             for (FrameKind kind : List.of(FrameKind.PING, FrameKind.PEERS, FrameKind.REFUSE)) {
                 int number = 10 + kind.code();
                 for (int times = 0; times < 2; times++) {
@@ -189,7 +192,7 @@ class HostilePeerTest {
     void theConnectionOfAStrangerEndsWithAReset() throws IOException {
         try (TestPeer alice = TestPeer.start(1);
                 RawPeer stranger = new RawPeer(9, alice.socket()).handshake()) {
-            stranger.send(FrameKind.REFUSE, new Refusal(Refusal.Cause.OTHER, "leaving").encode());
+            stranger.send(FrameKind.REFUSE, Refusal.of(Refusal.Cause.OTHER).encode());
 
             assertThat(stranger.isReset()).isTrue();
         }
@@ -228,7 +231,7 @@ class HostilePeerTest {
                         Long.MAX_VALUE,
                         List.of(strangers.get(i % 6).address())));
             }
-            sender.send(FrameKind.PEERS, PeerRecord.encode(records));
+            sender.send(FrameKind.PEERS, PeersMessage.of(records).encode());
             alice.awaitThat(() -> dialled(alice) == 1);
 
             try (TestPeer bob = TestPeer.start(TestPeer.identity(2, validator), TestPeer.config(port))) {
@@ -258,7 +261,7 @@ class HostilePeerTest {
                     TestPeer.identity(4, validator), TestPeer.config(0).withBootnodes(List.of(alice.address())))) {
                 third.await(
                         Event.Refused.class,
-                        refused -> refused.reason().contains("2 other nodes with this validator key"));
+                        refused -> refused.reason().contains("too many nodes with this validator key"));
                 assertThat(alice.network().peers()).hasSize(2);
             }
         }
@@ -295,11 +298,11 @@ class HostilePeerTest {
     @Test
     void anInvalidFrameIsRejectedByItsHeader() throws IOException {
         try (TestPeer alice = TestPeer.start(1)) {
-            byte vote = (byte) MessageKind.CAST_VOTE.firstByte();
+            byte vote = (byte) MessageKind.VOTE.firstByte();
             List<byte[]> prefixes = List.of(
                     header(Integer.MAX_VALUE, FrameKind.MESSAGE, vote),
                     header(-1, FrameKind.MESSAGE, vote),
-                    header(Limits.WIDEST.bytes(MessageKind.CAST_VOTE) + 2, FrameKind.MESSAGE, vote),
+                    header(Limits.WIDEST.bytes(MessageKind.VOTE) + 2, FrameKind.MESSAGE, vote),
                     header(Integer.MAX_VALUE, FrameKind.PEERS, vote),
                     header(2, FrameKind.PING, vote),
                     header(0, FrameKind.PING, vote),
@@ -307,7 +310,7 @@ class HostilePeerTest {
                             .putInt(1)
                             .put((byte) FrameKind.MESSAGE.code())
                             .array(),
-                    header(50, FrameKind.MESSAGE, (byte) MessageKind.DELIVER.firstByte()),
+                    header(50, FrameKind.MESSAGE, (byte) MessageKind.BLOCK_RESPONSE.firstByte()),
                     header(50, FrameKind.MESSAGE, (byte) 0xff),
                     ByteBuffer.allocate(6).putInt(2).put((byte) 99).array());
             for (int i = 0; i < prefixes.size(); i++) {
@@ -328,8 +331,8 @@ class HostilePeerTest {
 
     @Test
     void invalidChunksDisconnectThePeer() throws IOException {
-        byte deliver = (byte) MessageKind.DELIVER.firstByte();
-        byte propose = (byte) MessageKind.PROPOSE.firstByte();
+        byte deliver = (byte) MessageKind.BLOCK_RESPONSE.firstByte();
+        byte propose = (byte) MessageKind.PROPOSAL.firstByte();
         try (TestPeer alice = TestPeer.start(1)) {
             List<List<byte[]>> cases = List.of(
                     List.of(begin(Priority.BULK, Integer.MAX_VALUE, deliver)), // over the kind's limit
@@ -360,7 +363,7 @@ class HostilePeerTest {
         try (TestPeer alice = TestPeer.start(1)) {
             byte[] malformed = new byte[40];
             Arrays.fill(malformed, (byte) 0xff);
-            malformed[0] = (byte) MessageKind.CAST_VOTE.firstByte();
+            malformed[0] = (byte) MessageKind.VOTE.firstByte();
             for (int times = 0; times < 2; times++) {
                 try (RawPeer peer = new RawPeer(9, alice.socket()).handshake()) {
                     peer.send(FrameKind.MESSAGE, malformed);
@@ -516,6 +519,27 @@ class HostilePeerTest {
 
             alice.await(Event.Disconnected.class, event -> true);
             alice.awaitThat(() -> alice.network().handshakes() == 0);
+        }
+    }
+
+    /** Builds before the Protobuf handshake numbered their versions from 1, too. */
+    @Test
+    void aPeerOfAnotherProtocolIsRefusedWithOneLineAndNoPenalty() throws IOException {
+        String rest = TestPeer.CHAIN.hash().toHex() + "0000000000000001" + "767d" + "0171" + "016e" + "00000000";
+        List<String> hellos = List.of("00000001" + rest, "00000005" + rest, "0802" + "ff");
+        try (TestPeer alice = TestPeer.start(1)) {
+            for (int i = 0; i < hellos.size(); i++) {
+                try (RawPeer other = new RawPeer(9, alice.socket())) {
+                    other.send(FrameKind.HELLO, HexFormat.of().parseHex(hellos.get(i)));
+                    assertThat(other.readToTheEnd()).contains(FrameKind.REFUSE);
+                }
+                assertThat(alice.awaitNth(i + 1, Event.Refused.class, event -> true)
+                                .reason())
+                        .isEqualTo("incompatible protocol versions. The peer uses "
+                                + (i < 2 ? "an unknown handshake format" : "version 2")
+                                + ", this node version 1: run the same release of quorate on both");
+            }
+            assertThat(alice.network().bans()).isEmpty();
         }
     }
 }

@@ -30,10 +30,10 @@ class OutboundQueueTest {
 
     @Test
     void aVoteWaitsForOneChunkAtMost() {
-        queue.offer(MessageKind.DELIVER, message(MessageKind.DELIVER, 100_000));
+        queue.offer(MessageKind.BLOCK_RESPONSE, message(MessageKind.BLOCK_RESPONSE, 100_000));
         assertThat(next()).contains("DELIVER BEGIN");
-        queue.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 40_000));
-        queue.offer(MessageKind.CAST_VOTE, message(MessageKind.CAST_VOTE, 200));
+        queue.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 40_000));
+        queue.offer(MessageKind.VOTE, message(MessageKind.VOTE, 200));
         assertThat(List.of(next(), next(), next(), next(), next()))
                 .containsExactly(
                         Optional.of("CAST_VOTE MESSAGE"),
@@ -49,26 +49,26 @@ class OutboundQueueTest {
 
     @Test
     void votesOverTheByteLimitOverflow() {
-        byte[] vote = message(MessageKind.CAST_VOTE, LANE_BYTES / 2);
-        assertThat(queue.offer(MessageKind.CAST_VOTE, vote)).isEqualTo(Offer.TAKEN);
-        assertThat(queue.offer(MessageKind.CERTIFY, vote)).isEqualTo(Offer.TAKEN);
-        assertThat(queue.offer(MessageKind.CAST_VOTE, vote)).isEqualTo(Offer.OVERFLOW);
+        byte[] vote = message(MessageKind.VOTE, LANE_BYTES / 2);
+        assertThat(queue.offer(MessageKind.VOTE, vote)).isEqualTo(Offer.QUEUED);
+        assertThat(queue.offer(MessageKind.CERTIFICATE, vote)).isEqualTo(Offer.QUEUED);
+        assertThat(queue.offer(MessageKind.VOTE, vote)).isEqualTo(Offer.OVERFLOW);
     }
 
     @Test
     void votesOverTheCountLimitOverflow() {
-        byte[] vote = message(MessageKind.CAST_VOTE, 10);
+        byte[] vote = message(MessageKind.VOTE, 10);
         for (int i = 0; i < 100; i++) {
-            assertThat(queue.offer(MessageKind.CAST_VOTE, vote)).isEqualTo(Offer.TAKEN);
+            assertThat(queue.offer(MessageKind.VOTE, vote)).isEqualTo(Offer.QUEUED);
         }
-        assertThat(queue.offer(MessageKind.CAST_VOTE, vote)).isEqualTo(Offer.OVERFLOW);
+        assertThat(queue.offer(MessageKind.VOTE, vote)).isEqualTo(Offer.OVERFLOW);
         next();
-        assertThat(queue.offer(MessageKind.CAST_VOTE, vote)).isEqualTo(Offer.TAKEN);
+        assertThat(queue.offer(MessageKind.VOTE, vote)).isEqualTo(Offer.QUEUED);
     }
 
     @Test
     void fullLanesDropNewBulkAndOldProposals() {
-        for (MessageKind kind : List.of(MessageKind.DELIVER, MessageKind.PROPOSE)) {
+        for (MessageKind kind : List.of(MessageKind.BLOCK_RESPONSE, MessageKind.PROPOSAL)) {
             for (int number = 1; number <= 3; number++) {
                 byte[] message = message(kind, 90_000);
                 message[1] = (byte) number;
@@ -84,7 +84,7 @@ class OutboundQueueTest {
             ByteBuf frame = out.get().frame();
             if (frame.getByte(Integer.BYTES) == FrameKind.BEGIN.code()) {
                 int number = frame.getByte(Frame.HEADER_BYTES + 1 + Integer.BYTES + 1);
-                (out.get().kind() == MessageKind.PROPOSE ? proposals : bulk).add(number);
+                (out.get().kind() == MessageKind.PROPOSAL ? proposals : bulk).add(number);
             }
             frame.release();
             out = queue.next(UnpooledByteBufAllocator.DEFAULT);
@@ -97,25 +97,25 @@ class OutboundQueueTest {
     void fewProposalsWaitForAStranger() {
         OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> true);
         for (int sent = 0; sent < 50; sent++) {
-            assertThat(stranger.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 500_000)))
-                    .isEqualTo(Offer.TAKEN);
+            assertThat(stranger.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 500_000)))
+                    .isEqualTo(Offer.QUEUED);
         }
-        assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.STRANGER_BYTES);
+        assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
     }
 
     @Test
     void strangersUseAtMostHalfOfTheSendBudget() {
         NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
         SendBudget shared = new SendBudget(SendBudget.BYTES);
-        byte[] block = message(MessageKind.DELIVER, 500_000);
+        byte[] block = message(MessageKind.BLOCK_RESPONSE, 500_000);
         List<OutboundQueue> strangers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             OutboundQueue stranger = new OutboundQueue(usual, shared, () -> true);
             strangers.add(stranger);
             for (int sent = 0; sent < 50; sent++) {
-                stranger.offer(MessageKind.DELIVER, block);
+                stranger.offer(MessageKind.BLOCK_RESPONSE, block);
             }
-            assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.STRANGER_BYTES);
+            assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
         }
         assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
 
@@ -123,16 +123,16 @@ class OutboundQueueTest {
                 .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50L * block.length);
 
         OutboundQueue follower = new OutboundQueue(usual, shared, () -> true);
-        assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.TAKEN);
-        assertThat(follower.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.DROPPED);
+        assertThat(follower.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
+        assertThat(follower.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.DROPPED);
 
         OutboundQueue validator = new OutboundQueue(usual, shared, () -> false);
         for (int sent = 0; sent < 20; sent++) {
-            assertThat(validator.offer(MessageKind.DELIVER, block)).isEqualTo(Offer.TAKEN);
+            assertThat(validator.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
         }
 
         strangers.forEach(OutboundQueue::close);
-        strangers.forEach(stranger -> stranger.offer(MessageKind.DELIVER, block));
+        strangers.forEach(stranger -> stranger.offer(MessageKind.BLOCK_RESPONSE, block));
         assertThat(shared.used()).isEqualTo(validator.bytes() - block.length);
     }
 
@@ -149,36 +149,36 @@ class OutboundQueueTest {
     @Test
     void theVotesAndProposalsForAllStrangersShareOneBudget() {
         SendBudget shared = new SendBudget(SendBudget.BYTES);
-        byte[] proposal = message(MessageKind.PROPOSE, 500_000);
-        byte[] certificate = message(MessageKind.CERTIFY, 10_000);
+        byte[] proposal = message(MessageKind.PROPOSAL, 500_000);
+        byte[] certificate = message(MessageKind.CERTIFICATE, 10_000);
         List<OutboundQueue> strangers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
             strangers.add(stranger);
             for (int sent = 0; sent < 200; sent++) {
-                stranger.offer(MessageKind.PROPOSE, proposal);
-                stranger.offer(MessageKind.CERTIFY, certificate);
+                stranger.offer(MessageKind.PROPOSAL, proposal);
+                stranger.offer(MessageKind.CERTIFICATE, certificate);
             }
         }
         assertThat(strangers.stream().mapToLong(OutboundQueue::bytes).sum())
                 .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50 * 2 * SendBudget.FREE_BYTES);
 
         OutboundQueue follower = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
-        assertThat(follower.offer(MessageKind.PROPOSE, message(MessageKind.PROPOSE, 1 << 20)))
-                .isEqualTo(Offer.TAKEN);
+        assertThat(follower.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 1 << 20)))
+                .isEqualTo(Offer.QUEUED);
         for (int sent = 0; sent < 50; sent++) {
-            assertThat(follower.offer(MessageKind.CERTIFY, certificate)).isEqualTo(Offer.TAKEN);
+            assertThat(follower.offer(MessageKind.CERTIFICATE, certificate)).isEqualTo(Offer.QUEUED);
         }
 
         strangers.forEach(OutboundQueue::close);
-        strangers.forEach(stranger -> stranger.offer(MessageKind.PROPOSE, proposal));
+        strangers.forEach(stranger -> stranger.offer(MessageKind.PROPOSAL, proposal));
         assertThat(shared.used()).isZero();
     }
 
     @Test
     void sentAndMovedMessagesReleaseTheBudget() {
-        queue.offer(MessageKind.DELIVER, message(MessageKind.DELIVER, 90_000));
-        queue.offer(MessageKind.DELIVER, message(MessageKind.DELIVER, 90_000));
+        queue.offer(MessageKind.BLOCK_RESPONSE, message(MessageKind.BLOCK_RESPONSE, 90_000));
+        queue.offer(MessageKind.BLOCK_RESPONSE, message(MessageKind.BLOCK_RESPONSE, 90_000));
         for (int chunk = 0; chunk < 4; chunk++) {
             next();
         }
@@ -191,9 +191,9 @@ class OutboundQueueTest {
 
     @Test
     void aMessageOverTheLimitIsAcceptedAlone() {
-        byte[] huge = message(MessageKind.PROPOSE, 2 * LANE_BYTES);
-        assertThat(queue.offer(MessageKind.PROPOSE, huge)).isEqualTo(Offer.TAKEN);
-        assertThat(queue.offer(MessageKind.PROPOSE, huge)).isEqualTo(Offer.TAKEN);
+        byte[] huge = message(MessageKind.PROPOSAL, 2 * LANE_BYTES);
+        assertThat(queue.offer(MessageKind.PROPOSAL, huge)).isEqualTo(Offer.QUEUED);
+        assertThat(queue.offer(MessageKind.PROPOSAL, huge)).isEqualTo(Offer.QUEUED);
         assertThat(queue.dropped()).isEqualTo(1);
         assertThat(queue.bytes()).isEqualTo(2L * LANE_BYTES);
     }
@@ -208,8 +208,8 @@ class OutboundQueueTest {
         for (int round = 0; round < 200; round++) {
             byte[] message = new byte[1 + random.nextInt(150_000)];
             random.nextBytes(message);
-            message[0] = (byte) MessageKind.DELIVER.firstByte();
-            queue.offer(MessageKind.DELIVER, message);
+            message[0] = (byte) MessageKind.BLOCK_RESPONSE.firstByte();
+            queue.offer(MessageKind.BLOCK_RESPONSE, message);
             Optional<byte[]> whole = Optional.empty();
             while (whole.isEmpty()) {
                 ByteBuf frame = queue.next(UnpooledByteBufAllocator.DEFAULT)

@@ -3,11 +3,12 @@ package io.quorate.node.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.signature.Signature;
 import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.codec.MessageKind;
 import io.quorate.protocol.types.BlockId;
@@ -61,7 +62,6 @@ class PeerNetworkTest {
         }
     }
 
-    /** It sends the bytes of the wire format, as nodes of other versions will. */
     @Test
     void aQuestionForPeersIsAnswered() throws IOException {
         try (TestPeer alice = TestPeer.start(1, config -> config.withTimes(NetworkConfig.Times.defaults()));
@@ -69,10 +69,8 @@ class PeerNetworkTest {
             awaitRecords(asker); // every connection begins with some
             List<Multiaddr> address = List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/1"));
             PeerRecord own = PeerRecord.sign(TestPeer.identity(9), 1, address);
-            PeerRecord question =
-                    new PeerRecord(own.nodeKey(), 0, List.of(), Optional.empty(), Signature.of(new byte[64]));
 
-            asker.send(FrameKind.PEERS, PeerRecord.encode(List.of(own, question)));
+            asker.send(FrameKind.PEERS, new PeersMessage(List.of(own), Optional.of(Hash.ZERO)).encode());
 
             awaitRecords(asker);
         }

@@ -39,7 +39,7 @@ class ReconnectionTest {
             try (TestPeer alice = TestPeer.start(1, wrong, config -> TestPeer.config(port))) {
                 bob.await(
                         Event.Refused.class,
-                        event -> event.reason().matches(".*different chains.*equal to the byte.*"));
+                        event -> event.reason().matches(".*different chains.*compare the genesis files.*"));
                 assertThat(alice.network().peers()).isEmpty();
             }
             try (TestPeer alice = TestPeer.start(1, config -> TestPeer.config(port))) {
@@ -110,7 +110,7 @@ class ReconnectionTest {
             alice.awaitConnected(bob);
             alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
             alice.await(Event.Disconnected.class, event -> event.peer().equals(bob.id()));
-            bob.await(Event.Refused.class, event -> event.reason().contains("a block of lies"));
+            bob.await(Event.Refused.class, event -> event.reason().endsWith(" s: INVALID_BLOCK"));
             // and again when it reconnects
             bob.awaitNth(2, Event.Refused.class, event -> event.reason().contains("refused by the peer: banned for"));
             assertThat(alice.network().peers()).isEmpty();

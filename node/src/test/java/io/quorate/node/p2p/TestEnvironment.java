@@ -39,8 +39,8 @@ final class TestEnvironment {
                 peerTable,
                 new Reputation(
                         Clock.systemUTC(),
-                        config.times().banFirst(),
-                        config.times().banLongest()),
+                        config.times().initialBan(),
+                        config.times().maxBan()),
                 new PeerExchange(
                         new OwnRecord(own, listen, List.of(), config.reservedOnly()), book, () -> {}, System::nanoTime),
                 new SendBudget(SendBudget.BYTES),

@@ -128,12 +128,12 @@ public final class TestPeer implements AutoCloseable {
                 handshake,
                 idle.dividedBy(4),
                 idle,
-                usual.redialFirst(),
-                usual.redialLongest(),
+                usual.initialBackoff(),
+                usual.maxBackoff(),
                 usual.peerCheck(),
                 usual.exchange(),
-                usual.banFirst(),
-                usual.banLongest());
+                usual.initialBan(),
+                usual.maxBan());
     }
 
     /**

@@ -53,16 +53,16 @@ class UnreachableBootnodesTest {
     @Test
     void theCheckFailsOnlyIfEveryBootnodeIsAStranger() {
         advance(60);
-        fail(ONE, false, Kind.STRANGER);
+        fail(ONE, false, Kind.WRONG_PEER);
         fail(OTHER, false, Kind.OTHER); // not started yet
         assertThat(bootnodeCheck.reason()).isEmpty();
 
-        fail(OTHER, true, Kind.STRANGER);
+        fail(OTHER, true, Kind.WRONG_PEER);
         assertThat(bootnodeCheck.reason())
                 .as("inbound connections do not count")
                 .isEmpty();
 
-        fail(OTHER, false, Kind.STRANGER);
+        fail(OTHER, false, Kind.WRONG_PEER);
         assertThat(bootnodeCheck.reason())
                 .contains(ONE + ": STRANGER at 192.0.2.1; " + OTHER + ": STRANGER at 192.0.2.2");
     }
@@ -70,8 +70,8 @@ class UnreachableBootnodesTest {
     @Test
     void aStrangerThatStopsAnsweringMayBeCorrected() {
         advance(60);
-        fail(ONE, false, Kind.STRANGER);
-        fail(OTHER, false, Kind.STRANGER);
+        fail(ONE, false, Kind.WRONG_PEER);
+        fail(OTHER, false, Kind.WRONG_PEER);
         fail(ONE, false, Kind.OTHER);
 
         assertThat(bootnodeCheck.reason()).isEmpty();
@@ -79,8 +79,8 @@ class UnreachableBootnodesTest {
 
     @Test
     void otherNodesHaveTimeToDialThisOne() {
-        fail(ONE, false, Kind.STRANGER);
-        fail(OTHER, false, Kind.STRANGER);
+        fail(ONE, false, Kind.WRONG_PEER);
+        fail(OTHER, false, Kind.WRONG_PEER);
         assertThat(bootnodeCheck.reason()).isEmpty();
 
         advance(60);
@@ -90,8 +90,8 @@ class UnreachableBootnodesTest {
     @Test
     void theCheckEndsWithTheFirstPeerOrAnotherAddress() {
         bootnodeCheck.endCheck();
-        fail(ONE, false, Kind.STRANGER);
-        fail(OTHER, false, Kind.STRANGER);
+        fail(ONE, false, Kind.WRONG_PEER);
+        fail(OTHER, false, Kind.WRONG_PEER);
         advance(60);
 
         assertThat(bootnodeCheck.reason()).isEmpty();
@@ -108,7 +108,7 @@ class UnreachableBootnodesTest {
     @Test
     void aReservedNodeDisablesTheCheck() {
         UnreachableBootnodes reserving = bootnodeCheck(List.of(ONE), List.of(OTHER));
-        fail(reserving, ONE, false, Kind.STRANGER);
+        fail(reserving, ONE, false, Kind.WRONG_PEER);
         advance(60);
 
         assertThat(reserving.reason()).isEmpty();

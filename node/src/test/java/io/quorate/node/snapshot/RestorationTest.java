@@ -11,6 +11,7 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateRange;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.sync.Restoration;
+import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.BasePath;
@@ -18,11 +19,13 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.StagingDirectory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,5 +210,50 @@ class RestorationTest {
     private void install(Restoration restoration, BasePath base) {
         assertThat(restoration.seal(offer)).isEmpty();
         new StagingDirectory(base, genesis.chain()).install();
+    }
+
+    @Test
+    void theLongestKeysWithEmptyAndLongValuesSurviveRestoreAndExport() throws IOException {
+        SnapshotSample extreme = new SnapshotSample().withExtremes();
+        Path file = directory.resolve("snapshot");
+        try (BasePath base = BasePath.open(directory.resolve("first"))) {
+            try (Restoration restoration = SnapshotService.restoration(LoadedChain.of(genesis), base)) {
+                restoration.choose(extreme.offer().header());
+                assertThat(restoration.add(extreme.entries())).isEmpty();
+                assertThat(restoration.seal(extreme.offer())).isEmpty();
+                new StagingDirectory(base, genesis.chain()).install();
+            }
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+                SnapshotFile.write(store, genesis, Optional.empty(), file);
+            }
+        }
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).startsWith("quorate snapshot file 1\n");
+        try (BasePath base = BasePath.open(directory.resolve("second"))) {
+            restore(file, base);
+            try (RocksBlockStore store = Stores.open(base, genesis, RocksLimits.SMALL)) {
+                for (StateEntry entry : SnapshotSample.EXTREMES) {
+                    assertThat(store.state().get(entry.key())).contains(entry.value());
+                }
+            }
+        }
+    }
+
+    @Test
+    void aSnapshotFileOfAnotherFormatIsRefused() throws IOException {
+        for (String mark : List.of("quorate snapshot 1", "quorate snapshot 2", "quorate snapshot file 2")) {
+            Path file = Files.writeString(directory.resolve("snapshot"), mark + "\n" + "\0".repeat(64));
+            try (BasePath base = BasePath.open(directory.resolve("base"))) {
+                assertThatThrownBy(() -> restore(file, base))
+                        .hasMessageStartingWith("not a snapshot file of this version");
+            }
+        }
+    }
+
+    private void restore(Path file, BasePath base) throws IOException {
+        SnapshotFile.restore(
+                file,
+                LoadedChain.of(genesis),
+                new SnapshotVerifier(genesis, SnapshotSample.SCHEME, Optional.empty(), Optional.empty()),
+                base);
     }
 }

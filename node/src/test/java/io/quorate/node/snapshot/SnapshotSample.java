@@ -1,6 +1,8 @@
 package io.quorate.node.snapshot;
 
 import io.quorate.chain.Chain;
+import io.quorate.chain.state.Overlay;
+import io.quorate.chain.state.StateTree;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.crypto.keystore.DevelopmentKeys;
@@ -59,11 +61,16 @@ final class SnapshotSample {
 
     private static final int VALUES = 200;
 
+    /** The extremes of the state: the longest keys, with an empty value and with the longest value of a module. */
+    static final List<StateEntry> EXTREMES = List.of(
+            new StateEntry(StateKey.of("M".repeat(StateKey.MAX_BYTES)), new byte[0]),
+            new StateEntry(StateKey.of("M".repeat(StateKey.MAX_BYTES - 1) + "N"), new byte[128 * 1024]));
+
     private final Genesis genesis;
     private final Commit first;
     private final TreeMap<StateKey, byte[]> state = new TreeMap<>();
-    private final Hash stateRoot;
-    private final Offer offer;
+    private Hash stateRoot;
+    private Offer offer;
 
     SnapshotSample() {
         this(Chains.load("local"));
@@ -248,5 +255,15 @@ final class SnapshotSample {
             }
         }
         return changed;
+    }
+
+    /** Adds {@link #EXTREMES} to the state. */
+    SnapshotSample withExtremes() {
+        Overlay overlay = new Overlay(key -> Optional.ofNullable(state.get(key)));
+        EXTREMES.forEach(entry -> overlay.put(entry.key(), entry.value()));
+        stateRoot = StateTree.update(overlay);
+        store(new StateChanges(overlay.changes()));
+        offer = offer(HEIGHT);
+        return this;
     }
 }

@@ -158,7 +158,7 @@ final class FromWire {
         require(wire.hasQuery() && wire.hasFinalized(), "a history response lacks its query or a round");
         return new HistoryAnswer(
                 historyQuery(wire.getQuery()),
-                PublicKey.of(wire.getGiver().toByteArray()),
+                PublicKey.of(wire.getResponder().toByteArray()),
                 round(wire.getFinalized()),
                 wire.getComplete(),
                 wire.getVotesList().stream().map(FromWire::vote).toList());

@@ -29,10 +29,10 @@ public final class Limits {
     public static final int MIN_TRANSACTION_BYTES = 156;
 
     /** Maximum number of transactions in a {@code TransactionsMessage}. */
-    public static final int MAX_PASSED = 1_000;
+    public static final int MAX_FORWARDED = 1_000;
 
     /** Maximum size of all transactions in a {@code TransactionsMessage}, in bytes; a single one may be longer. */
-    public static final int MAX_PASSED_BYTES = 512 * 1024;
+    public static final int MAX_FORWARDED_BYTES = 512 * 1024;
 
     /** Maximum number of blocks in a {@code RangeRequest}. */
     public static final int MAX_RANGE = 1_000;
@@ -67,10 +67,10 @@ public final class Limits {
      * The limits of one chain.
      *
      * @throws IllegalArgumentException if the body that genesis allows is not within {@link
-     *     #accusation(SignatureScheme)} and {@link #MAX_BODY_BYTES}, or holds no transaction
+     *     #evidenceTransaction(SignatureScheme)} and {@link #MAX_BODY_BYTES}, or holds no transaction
      */
     public static Limits of(Genesis genesis, SignatureScheme scheme) {
-        int least = accusation(scheme);
+        int least = evidenceTransaction(scheme);
         if (genesis.limits().bytes() < least
                 || genesis.limits().bytes() > MAX_BODY_BYTES
                 || genesis.limits().transactions() < 1) {
@@ -88,24 +88,27 @@ public final class Limits {
      * Maximum length of a transaction with evidence, in bytes, on a chain with this signature scheme of votes. Genesis
      * must allow a body of at least this size, since otherwise some misbehaviour could not be punished.
      */
-    public static int accusation(SignatureScheme votes) {
-        return new Limits(votes.signatureLength(), 0, 0, ValidatorSet.LIMIT).accusation();
+    public static int evidenceTransaction(SignatureScheme votes) {
+        return new Limits(votes.signatureLength(), 0, 0, ValidatorSet.LIMIT).evidenceTransaction();
     }
 
     /** Maximum length of an encoded message of a kind, in bytes. */
     public int bytes(MessageKind kind) {
         return field(
                 switch (kind) {
-                    case PROPOSE -> field(proposal()) + field(certificate());
-                    case CAST_VOTE -> vote();
-                    case CERTIFY -> certificate();
-                    case PASS -> field(round()) + MAX_PASSED * field(0) + Math.max(MAX_PASSED_BYTES, accusation());
-                    case REPORT -> status();
+                    case PROPOSAL -> field(proposal()) + field(certificate());
+                    case VOTE -> vote();
+                    case CERTIFICATE -> certificate();
+                    case TRANSACTIONS ->
+                        field(round())
+                                + MAX_FORWARDED * field(0)
+                                + Math.max(MAX_FORWARDED_BYTES, evidenceTransaction());
+                    case STATUS -> status();
                     case VOTE_REQUEST -> round();
                     case BLOCK_REQUEST -> field(Hash.SIZE);
                     case RANGE_REQUEST -> 2 * NUMBER;
-                    case DELIVER -> field(block()) + field(certificate()) + field(0);
-                    case ACCUSE -> evidence();
+                    case BLOCK_RESPONSE -> field(block()) + field(certificate()) + field(0);
+                    case EVIDENCE -> evidence();
                     case HISTORY_REQUEST -> historyQuery() + field(signatureBytes);
                     case HISTORY_RESPONSE ->
                         historyQuery()
@@ -182,7 +185,7 @@ public final class Limits {
     }
 
     /** Maximum length of a transaction with evidence, rounded up to whole KiB. A long key and its signature fit too: each of the 2,000 signatures of the evidence takes 3 bytes less than {@link #field} counts. */
-    int accusation() {
+    int evidenceTransaction() {
         return (EVIDENCE_ENVELOPE + evidence() + 1023) / 1024 * 1024;
     }
 

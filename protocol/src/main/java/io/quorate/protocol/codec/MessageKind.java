@@ -5,19 +5,19 @@ import java.util.List;
 
 /** The kinds of messages. Size limits and metrics are kept per kind. The number is the field in {@code wire.proto}. */
 public enum MessageKind {
-    PROPOSE(1, "propose"),
-    CAST_VOTE(2, "vote"),
-    CERTIFY(3, "certificate"),
+    PROPOSAL(1, "propose"),
+    VOTE(2, "vote"),
+    CERTIFICATE(3, "certificate"),
     /** {@link Message.TransactionsMessage}. */
-    PASS(4, "pass"),
-    REPORT(5, "status"),
+    TRANSACTIONS(4, "pass"),
+    STATUS(5, "status"),
     VOTE_REQUEST(6, "vote-request"),
     BLOCK_REQUEST(7, "block-request"),
     RANGE_REQUEST(8, "range-request"),
     /** {@link Message.BlockResponse}. */
-    DELIVER(9, "deliver"),
+    BLOCK_RESPONSE(9, "deliver"),
     /** {@link Message.EvidenceMessage}. */
-    ACCUSE(10, "accuse"),
+    EVIDENCE(10, "accuse"),
     HISTORY_REQUEST(11, "history-request"),
     HISTORY_RESPONSE(12, "history-response"),
     SNAPSHOT(13, "snapshot");
@@ -49,15 +49,15 @@ public enum MessageKind {
 
     public static MessageKind of(Message message) {
         if (message instanceof Message.ProposalMessage) {
-            return PROPOSE;
+            return PROPOSAL;
         } else if (message instanceof Message.VoteMessage) {
-            return CAST_VOTE;
+            return VOTE;
         } else if (message instanceof Message.CertificateMessage) {
-            return CERTIFY;
+            return CERTIFICATE;
         } else if (message instanceof Message.TransactionsMessage) {
-            return PASS;
+            return TRANSACTIONS;
         } else if (message instanceof Message.StatusMessage) {
-            return REPORT;
+            return STATUS;
         } else if (message instanceof Message.VoteRequest) {
             return VOTE_REQUEST;
         } else if (message instanceof Message.BlockRequest) {
@@ -65,9 +65,9 @@ public enum MessageKind {
         } else if (message instanceof Message.RangeRequest) {
             return RANGE_REQUEST;
         } else if (message instanceof Message.BlockResponse) {
-            return DELIVER;
+            return BLOCK_RESPONSE;
         } else if (message instanceof Message.EvidenceMessage) {
-            return ACCUSE;
+            return EVIDENCE;
         } else if (message instanceof Message.HistoryRequest) {
             return HISTORY_REQUEST;
         } else if (message instanceof Message.HistoryResponse) {

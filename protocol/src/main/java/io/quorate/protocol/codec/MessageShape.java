@@ -14,7 +14,7 @@ import java.util.Optional;
  * <p>Protobuf itself skips unknown fields and merges fields that occur more than once. Both are refused here, so that a
  * message cannot carry extra data.
  */
-final class MessageShape {
+public final class MessageShape {
     private final String name;
     private final List<Field> fields;
 
@@ -24,7 +24,7 @@ final class MessageShape {
     }
 
     /** A message with the given fields; {@code name} is used in exception messages. */
-    static MessageShape of(String name, Field... fields) {
+    public static MessageShape of(String name, Field... fields) {
         return new MessageShape(name, List.of(fields));
     }
 
@@ -37,24 +37,29 @@ final class MessageShape {
      * @param bytes maximum length in bytes
      * @param shape the shape of its content, if that is a message
      */
-    record Field(int number, int wireType, int count, int bytes, Optional<MessageShape> shape) {
-        static Field number(int number) {
+    public record Field(int number, int wireType, int count, int bytes, Optional<MessageShape> shape) {
+        public static Field number(int number) {
             return new Field(number, WireFormat.WIRETYPE_VARINT, 1, 0, Optional.empty());
         }
 
-        static Field bytes(int number, int bytes) {
+        public static Field bytes(int number, int bytes) {
             return bytes(number, bytes, 1);
         }
 
-        static Field bytes(int number, int bytes, int count) {
+        public static Field bytes(int number, int bytes, int count) {
             return new Field(number, WireFormat.WIRETYPE_LENGTH_DELIMITED, count, bytes, Optional.empty());
         }
 
-        static Field message(int number, MessageShape messageShape) {
+        public static Field message(int number, MessageShape messageShape) {
             return messages(number, messageShape, 1);
         }
 
-        static Field messages(int number, MessageShape messageShape, int count) {
+        /** An embedded message of at most {@code bytes}. */
+        public static Field message(int number, MessageShape messageShape, int bytes) {
+            return new Field(number, WireFormat.WIRETYPE_LENGTH_DELIMITED, 1, bytes, Optional.of(messageShape));
+        }
+
+        public static Field messages(int number, MessageShape messageShape, int count) {
             return new Field(
                     number, WireFormat.WIRETYPE_LENGTH_DELIMITED, count, Integer.MAX_VALUE, Optional.of(messageShape));
         }
@@ -69,7 +74,7 @@ final class MessageShape {
         try {
             check(CodedInputStream.newInstance(bytes));
         } catch (IOException e) {
-            throw new IllegalArgumentException("a " + name + " is no protobuf message: " + e.getMessage(), e);
+            throw new IllegalArgumentException("a " + name + " is not a protobuf message: " + e.getMessage(), e);
         }
     }
 
@@ -80,7 +85,7 @@ final class MessageShape {
             Field field = fields.get(at);
             counts[at]++;
             if (counts[at] > field.count()) {
-                throw refused(field.number(), "is there more than " + field.count() + " times");
+                throw refused(field.number(), "occurs more than " + field.count() + " times");
             }
             if (field.wireType() == WireFormat.WIRETYPE_VARINT) {
                 in.readUInt64();

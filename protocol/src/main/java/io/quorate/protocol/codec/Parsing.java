@@ -10,19 +10,19 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** Parses protobuf strictly: it first checks the message's shape, and accepts the canonical encoding only. */
-final class Parsing {
+public final class Parsing {
     private Parsing() {}
 
     /**
      * Parses a message of the given shape. The result shares {@code bytes}, and must not be used after decoding.
      *
      * <p>Protobuf accepts many encodings of the same message (fields in another order, numbers with leading zeros,
-     * explicit defaults). Here only the canonical one is accepted, so that a message that was already judged can be
+     * explicit defaults). Here only the canonical one is accepted, so that a message that was already verified can be
      * recognized by its bytes (network.md, Gossip).
      *
      * @throws IllegalArgumentException with the reason
      */
-    static <T extends MessageLite> T parse(byte[] bytes, MessageShape messageShape, Parser<T> parser) {
+    public static <T extends MessageLite> T parse(byte[] bytes, MessageShape messageShape, Parser<T> parser) {
         messageShape.check(bytes);
         try {
             CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();

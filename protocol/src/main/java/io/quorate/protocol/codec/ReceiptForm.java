@@ -13,13 +13,13 @@ import io.quorate.protocol.types.TransactionResult;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts chain receipts to protobuf and back. */
+/** Converts receipts to protobuf and back. */
 final class ReceiptForm {
     private static final Field HASHES_OF_PATH = Field.bytes(3, Hash.SIZE, Limits.MAX_PATH);
 
     private ReceiptForm() {}
 
-    static MessageShape shape(MessageShape certificate, MessageShape validatorSet) {
+    static MessageShape shape(MessageShape step, MessageShape validatorSet) {
         Field header = Field.bytes(1, BlockHeader.BYTES);
         MessageShape leaf = MessageShape.of("leaf", Field.bytes(1, Hash.SIZE), Field.bytes(2, Hash.SIZE));
         MessageShape entry = MessageShape.of(
@@ -32,10 +32,7 @@ final class ReceiptForm {
         return MessageShape.of(
                 "receipt",
                 Field.message(1, MessageShape.of("checkpoint", header, Field.message(2, validatorSet))),
-                Field.messages(
-                        2,
-                        MessageShape.of("step", header, Field.message(2, certificate), Field.message(3, validatorSet)),
-                        Receipt.MAX_STEPS),
+                Field.messages(2, step, Receipt.MAX_STEPS),
                 Field.bytes(3, BlockHeader.BYTES, Receipt.MAX_DESCENT),
                 Field.message(4, entry),
                 Field.message(
@@ -49,7 +46,7 @@ final class ReceiptForm {
                 Field.message(
                         7,
                         MessageShape.of(
-                                "claim of what was not executed",
+                                "claim of non-execution",
                                 Field.bytes(1, Hash.SIZE),
                                 Field.number(2),
                                 Field.message(3, entry),
@@ -71,12 +68,7 @@ final class ReceiptForm {
                 .ifPresent(checkpoint -> wire.setCheckpoint(Wire.Checkpoint.newBuilder()
                         .setHeader(bytes(checkpoint.header()))
                         .setSet(ToWire.validatorSet(checkpoint.set()))));
-        for (Receipt.Step step : receipt.steps()) {
-            wire.addSteps(Wire.Step.newBuilder()
-                    .setHeader(bytes(step.header()))
-                    .setCertificate(ToWire.certificate(step.certificate()))
-                    .setSet(ToWire.validatorSet(step.set())));
-        }
+        wire.addAllSteps(toWire(receipt.steps()).getStepsList());
         receipt.descent().forEach(header -> wire.addDescent(bytes(header)));
         if (receipt.claim() instanceof Receipt.Entry entry) {
             wire.setEntry(entry(entry));
@@ -108,6 +100,17 @@ final class ReceiptForm {
 
     static Wire.Receipt toWire(Receipt receipt) {
         return unsealed(receipt).setSeal(bytes(receipt.seal())).build();
+    }
+
+    static Wire.Steps toWire(List<Receipt.Step> steps) {
+        Wire.Steps.Builder wire = Wire.Steps.newBuilder();
+        for (Receipt.Step step : steps) {
+            wire.addSteps(Wire.Step.newBuilder()
+                    .setHeader(bytes(step.header()))
+                    .setCertificate(ToWire.certificate(step.certificate()))
+                    .setSet(ToWire.validatorSet(step.set())));
+        }
+        return wire.build();
     }
 
     private static Wire.EntryClaim entry(Receipt.Entry entry) {
@@ -155,6 +158,11 @@ final class ReceiptForm {
         return new Receipt.Checkpoint(header(wire.getHeader()), FromWire.validatorSet(wire.getSet()));
     }
 
+    static List<Receipt.Step> steps(Wire.Steps wire) {
+        FromWire.require(wire.getStepsCount() > 0, "a list of steps is empty");
+        return wire.getStepsList().stream().map(ReceiptForm::step).toList();
+    }
+
     private static Receipt.Step step(Wire.Step wire) {
         FromWire.require(wire.hasCertificate() && wire.hasSet(), "a step has no certificate or no set");
         return new Receipt.Step(
@@ -173,7 +181,7 @@ final class ReceiptForm {
                         wire.getExecution().getIndex(),
                         hashes(wire.getExecution().getSiblingsList()));
             case UNEXECUTED -> unexecuted(wire.getUnexecuted());
-            case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt claims nothing");
+            case CLAIM_NOT_SET -> throw new IllegalArgumentException("a receipt has no claim");
         };
     }
 
@@ -188,7 +196,7 @@ final class ReceiptForm {
     }
 
     private static Receipt.Unexecuted unexecuted(Wire.UnexecutedClaim wire) {
-        FromWire.require(wire.hasEntry(), "no entry tells what was executed");
+        FromWire.require(wire.hasEntry(), "a proof of non-execution lacks its state entry");
         return new Receipt.Unexecuted(
                 new TransactionId(hash(wire.getId())),
                 new BlockTime(wire.getExpiry()),

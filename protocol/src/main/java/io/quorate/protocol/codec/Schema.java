@@ -6,6 +6,7 @@ import io.quorate.protocol.codec.MessageShape.Field;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.ViewHoldings;
@@ -25,6 +26,7 @@ final class Schema {
     private final MessageShape results;
     private final MessageShape evidence;
     private final MessageShape receipt;
+    private final MessageShape steps;
 
     private Schema(Limits limits) {
         MessageShape round = MessageShape.of("round", Field.number(1), Field.number(2));
@@ -51,7 +53,9 @@ final class Schema {
                 Field.message(2, signers),
                 Field.bytes(3, limits.signatureBytes(), limits.validators()));
         block = MessageShape.of(
-                "block", Field.bytes(1, BlockHeader.BYTES), Field.bytes(2, limits.accusation(), limits.transactions()));
+                "block",
+                Field.bytes(1, BlockHeader.BYTES),
+                Field.bytes(2, limits.evidenceTransaction(), limits.transactions()));
         proposal = MessageShape.of("proposal", Field.message(1, block), Field.message(2, vote));
         validatorSet = MessageShape.of(
                 "validator set",
@@ -63,7 +67,13 @@ final class Schema {
         // No length limit: results are read only from this node's own disk.
         results = MessageShape.of("list of results", Field.bytes(1, Integer.MAX_VALUE, limits.transactions()));
 
-        receipt = ReceiptForm.shape(certificate, validatorSet);
+        MessageShape step = MessageShape.of(
+                "step",
+                Field.bytes(1, BlockHeader.BYTES),
+                Field.message(2, certificate),
+                Field.message(3, validatorSet));
+        steps = MessageShape.of("list of steps", Field.messages(1, step, Receipt.MAX_STEPS));
+        receipt = ReceiptForm.shape(step, validatorSet);
 
         Field header = Field.bytes(2, BlockHeader.BYTES);
         evidence = MessageShape.of(
@@ -84,15 +94,19 @@ final class Schema {
                         MessageShape.of(
                                 "pair of certificates", Field.message(1, certificate), Field.message(2, certificate))));
 
-        add(MessageKind.PROPOSE, MessageShape.of("propose", Field.message(1, proposal), Field.message(2, certificate)));
-        add(MessageKind.CAST_VOTE, vote);
-        add(MessageKind.CERTIFY, certificate);
         add(
-                MessageKind.PASS,
+                MessageKind.PROPOSAL,
+                MessageShape.of("propose", Field.message(1, proposal), Field.message(2, certificate)));
+        add(MessageKind.VOTE, vote);
+        add(MessageKind.CERTIFICATE, certificate);
+        add(
+                MessageKind.TRANSACTIONS,
                 MessageShape.of(
-                        "pass", Field.message(1, round), Field.bytes(2, limits.accusation(), Limits.MAX_PASSED)));
+                        "pass",
+                        Field.message(1, round),
+                        Field.bytes(2, limits.evidenceTransaction(), Limits.MAX_FORWARDED)));
         add(
-                MessageKind.REPORT,
+                MessageKind.STATUS,
                 MessageShape.of(
                         "status",
                         Field.message(1, round),
@@ -105,9 +119,9 @@ final class Schema {
         add(MessageKind.BLOCK_REQUEST, MessageShape.of("block request", Field.bytes(1, Hash.SIZE)));
         add(MessageKind.RANGE_REQUEST, MessageShape.of("range request", Field.number(1), Field.number(2)));
         add(
-                MessageKind.DELIVER,
+                MessageKind.BLOCK_RESPONSE,
                 MessageShape.of("deliver", Field.message(1, block), Field.message(2, certificate), Field.number(3)));
-        add(MessageKind.ACCUSE, evidence);
+        add(MessageKind.EVIDENCE, evidence);
         MessageShape query = MessageShape.of(
                 "history query",
                 Field.bytes(1, PublicKey.MAX_BYTES),
@@ -179,5 +193,9 @@ final class Schema {
 
     MessageShape receipt() {
         return receipt;
+    }
+
+    MessageShape steps() {
+        return steps;
     }
 }

@@ -2,31 +2,17 @@ package io.quorate.protocol.codec;
 
 import io.quorate.protocol.port.SortedState;
 import io.quorate.protocol.port.StateEntry;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.ValidatorSet;
-import java.io.ByteArrayOutputStream;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What nodes send each other about snapshots, and what a snapshot file consists of. Big-endian:
- *
- * <pre>
- *   query     1 | head 8 | epoch 8 | trusted 8 | staged 8 | bootstrap 1
- *   offer     2 | path 4+n | block 4+n | set 4+n          the receipt form of the path; the stored forms of the others
- *   request   3 | height 8 | from 4+n | to 4+n
- *   part      4 | height 8 | from 4+n | last 1 | (key 4+n | value 4+n)*
- *   none      5 | height 8
- *   reply     6 | oldest 8 | head 8 | offer 4+n | header 4+n | set 4+n | link 4+n          n is 0 for what is absent
- * </pre>
+ * What nodes send each other about snapshots, and what a snapshot file consists of: see {@code snapshot.proto}.
  */
 public sealed interface SnapshotContent {
     /** A part ends with the entry that brings its keys and values to this many bytes. */
@@ -73,7 +59,7 @@ public sealed interface SnapshotContent {
      * @param block that block
      * @param set the validator set of the next block's epoch
      */
-    record Offer(List<Step> path, Block block, ValidatorSet set) implements SnapshotContent {
+    record Offer(List<Step> path, Block block, ValidatorSet set) {
         public Offer {
             path = List.copyOf(path);
         }
@@ -119,169 +105,20 @@ public sealed interface SnapshotContent {
 
     /** Whether these bytes are a query or a request, judging by their kind and length alone. */
     static boolean expectsReply(byte[] bytes) {
-        return bytes.length > 0 && bytes.length <= MAX_REQUEST_BYTES && (bytes[0] == 1 || bytes[0] == 3);
+        return bytes.length > 0 && bytes.length <= MAX_REQUEST_BYTES && SnapshotCodec.isQueryOrRequest(bytes[0]);
     }
 
-    /** The bytes of a content. */
+    /** Encodes a {@code Snapshot} message. */
     static byte[] encode(SnapshotContent content) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        if (content instanceof Query query) {
-            out.write(1);
-            write(out, query.head());
-            out.writeBytes(ByteBuffer.allocate(Long.BYTES)
-                    .putLong(query.epoch().number())
-                    .array());
-            write(out, query.trusted());
-            write(out, query.staged());
-            out.write(query.bootstrap() ? 1 : 0);
-        } else if (content instanceof Offer offer) {
-            out.write(2);
-            write(out, StoredForms.encode(offer.path().toArray(Step[]::new)));
-            write(out, StoredForms.encode(offer.block()));
-            write(out, StoredForms.encode(offer.set()));
-        } else if (content instanceof Request request) {
-            out.write(3);
-            write(out, request.height());
-            write(out, request.from());
-            write(out, request.to());
-        } else if (content instanceof Part part) {
-            out.write(4);
-            write(out, part.height());
-            write(out, part.from());
-            out.write(part.last() ? 1 : 0);
-            for (StateEntry entry : part.entries()) {
-                write(out, entry.key().toBytes());
-                write(out, entry.value());
-            }
-        } else if (content instanceof None none) {
-            out.write(5);
-            write(out, none.height());
-        } else if (content instanceof Reply reply) {
-            byte[] absent = {};
-            out.write(6);
-            write(out, reply.oldest());
-            write(out, reply.head());
-            write(out, reply.offer().map(SnapshotContent::encode).orElse(absent));
-            write(
-                    out,
-                    reply.trusted().map(trusted -> trusted.header().toBytes()).orElse(absent));
-            write(
-                    out,
-                    reply.trusted()
-                            .map(trusted -> StoredForms.encode(trusted.next()))
-                            .orElse(absent));
-            write(
-                    out,
-                    reply.link().isEmpty()
-                            ? absent
-                            : StoredForms.encode(reply.link().toArray(Step[]::new)));
-        }
-        return out.toByteArray();
-    }
-
-    private static void write(ByteArrayOutputStream out, Height height) {
-        out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(height.number()).array());
-    }
-
-    private static void write(ByteArrayOutputStream out, byte[] bytes) {
-        out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
-        out.writeBytes(bytes);
+        return SnapshotCodec.encode(content);
     }
 
     /**
-     * Reads a content.
+     * Decodes a {@code Snapshot} message. Signatures are not checked.
      *
      * @throws IllegalArgumentException if it is malformed
      */
     static SnapshotContent decode(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            SnapshotContent content = switch (in.get()) {
-                case 1 ->
-                    new Query(
-                            new Height(in.getLong()),
-                            new Epoch(in.getLong()),
-                            new Height(in.getLong()),
-                            new Height(in.getLong()),
-                            in.get() == 1);
-                case 2 -> offer(in);
-                case 3 -> request(in);
-                case 4 -> new Part(new Height(in.getLong()), bytes(in), in.get() == 1, entries(in));
-                case 5 -> new None(new Height(in.getLong()));
-                case 6 -> reply(in);
-                default -> throw new IllegalArgumentException("an unknown kind of snapshot message");
-            };
-            if (in.hasRemaining()) {
-                throw new IllegalArgumentException("a snapshot message is followed by other bytes");
-            }
-            return content;
-        } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a snapshot message is cut off", e);
-        }
-    }
-
-    private static Request request(ByteBuffer in) {
-        Request request = new Request(new Height(in.getLong()), bytes(in), bytes(in));
-        if (StateKey.of(request.from()).compareTo(StateKey.of(request.to())) > 0) {
-            throw new IllegalArgumentException("a range ends before it begins");
-        }
-        return request;
-    }
-
-    private static Reply reply(ByteBuffer in) {
-        Height oldest = new Height(in.getLong());
-        Height head = new Height(in.getLong());
-        byte[] offer = bytes(in);
-        byte[] header = bytes(in);
-        byte[] set = bytes(in);
-        byte[] link = bytes(in);
-        // Checked before decoding, since nested replies would overflow the stack.
-        if (offer.length > 0 && offer[0] != 2) {
-            throw new IllegalArgumentException("a reply holds something else than an offer");
-        }
-        return new Reply(
-                oldest,
-                head,
-                offer.length == 0 ? Optional.empty() : Optional.of((Offer) decode(offer)),
-                header.length + set.length == 0
-                        ? Optional.empty()
-                        : Optional.of(new TrustedHeader(BlockHeader.fromBytes(header), StoredForms.validatorSet(set))),
-                link.length == 0 ? List.of() : StoredForms.steps(link));
-    }
-
-    private static Offer offer(ByteBuffer in) {
-        Offer offer = new Offer(
-                StoredForms.steps(bytes(in)), StoredForms.block(bytes(in)), StoredForms.validatorSet(bytes(in)));
-        if (!offer.block().header().equals(offer.header()) || !offer.block().bodyMatchesHeader()) {
-            throw new IllegalArgumentException("the block of a snapshot is not the one that is certified");
-        }
-        if (!offer.set().hash().equals(offer.header().nextValidators())) {
-            throw new IllegalArgumentException("the validators of a snapshot are not those that its block names");
-        }
-        return offer;
-    }
-
-    private static List<StateEntry> entries(ByteBuffer in) {
-        List<StateEntry> entries = new ArrayList<>();
-        long length = 0;
-        while (in.hasRemaining()) {
-            if (length >= PART_BYTES) {
-                throw new IllegalArgumentException("a part of a snapshot is too long");
-            }
-            StateEntry entry = new StateEntry(StateKey.of(bytes(in)), bytes(in));
-            length += entry.key().length() + entry.value().length;
-            entries.add(entry);
-        }
-        return entries;
-    }
-
-    private static byte[] bytes(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException("a snapshot message is cut off");
-        }
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        return bytes;
+        return SnapshotCodec.decode(bytes);
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.protocol.codec;
 
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.merkle.SparseMerkleProof;
 import io.quorate.protocol.codec.wire.Wire;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
@@ -15,7 +14,6 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.Vote;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Encodes and decodes objects that are stored on disk or exported: see {@code wire.proto}. Thread-safe.
@@ -114,16 +112,14 @@ public final class StoredForms {
         return ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
     }
 
-    /** The bytes of certified headers, as those of a receipt that claims nothing. */
-    public static byte[] encode(Receipt.Step... steps) {
-        Receipt.Claim nothing =
-                new Receipt.Entry("", "", Optional.empty(), new SparseMerkleProof(List.of(), Optional.empty()));
-        return encode(new Receipt(Optional.empty(), List.of(steps), List.of(), nothing, Hash.ZERO));
+    /** Encodes certified headers. */
+    public static byte[] encodeSteps(List<Receipt.Step> steps) {
+        return ReceiptForm.toWire(steps).toByteArray();
     }
 
     /** Reads certified headers. Only their format is checked. */
     public static List<Receipt.Step> steps(byte[] bytes) {
-        return receipt(bytes).steps();
+        return ReceiptForm.steps(Parsing.parse(bytes, SCHEMA.steps(), Wire.Steps.parser()));
     }
 
     /**

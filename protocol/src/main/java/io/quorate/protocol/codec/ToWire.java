@@ -75,7 +75,7 @@ final class ToWire {
     static Wire.HistoryResponse.Builder historyAnswer(HistoryAnswer answer) {
         return Wire.HistoryResponse.newBuilder()
                 .setQuery(historyQuery(answer.query()))
-                .setGiver(shared(answer.giver().toBytes()))
+                .setResponder(shared(answer.responder().toBytes()))
                 .setFinalized(round(answer.finalized()))
                 .setComplete(answer.complete())
                 .addAllVotes(answer.votes().stream().map(ToWire::vote).toList());
@@ -194,7 +194,7 @@ final class ToWire {
     }
 
     /** Wraps without a copy: nobody changes these arrays, and the message is encoded at once. */
-    private static ByteString shared(byte[] bytes) {
+    static ByteString shared(byte[] bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 }

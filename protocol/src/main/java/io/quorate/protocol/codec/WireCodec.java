@@ -51,21 +51,21 @@ public final class WireCodec {
     private static Wire.Envelope envelope(Message message) {
         Wire.Envelope.Builder wire = Wire.Envelope.newBuilder();
         if (message instanceof Message.ProposalMessage proposalMessage) {
-            Wire.Propose.Builder body =
-                    Wire.Propose.newBuilder().setProposal(ToWire.proposal(proposalMessage.proposal()));
+            Wire.ProposalMessage.Builder body =
+                    Wire.ProposalMessage.newBuilder().setProposal(ToWire.proposal(proposalMessage.proposal()));
             proposalMessage.entry().ifPresent(entry -> body.setEntry(ToWire.certificate(entry)));
-            wire.setPropose(body);
+            wire.setProposal(body);
         } else if (message instanceof Message.VoteMessage cast) {
-            wire.setCastVote(ToWire.vote(cast.vote()));
+            wire.setVote(ToWire.vote(cast.vote()));
         } else if (message instanceof Message.CertificateMessage certificateMessage) {
-            wire.setCertify(ToWire.certificate(certificateMessage.certificate()));
+            wire.setCertificate(ToWire.certificate(certificateMessage.certificate()));
         } else if (message instanceof Message.TransactionsMessage transactionsMessage) {
-            Wire.Pass.Builder body =
-                    Wire.Pass.newBuilder().addAllTransactions(ToWire.transactions(transactionsMessage.transactions()));
+            Wire.Transactions.Builder body = Wire.Transactions.newBuilder()
+                    .addAllTransactions(ToWire.transactions(transactionsMessage.transactions()));
             transactionsMessage.round().ifPresent(round -> body.setRound(ToWire.round(round)));
-            wire.setPass(body);
+            wire.setTransactions(body);
         } else if (message instanceof Message.StatusMessage statusMessage) {
-            wire.setReport(ToWire.status(statusMessage.status()));
+            wire.setStatus(ToWire.status(statusMessage.status()));
         } else if (message instanceof Message.VoteRequest request) {
             wire.setVoteRequest(ToWire.round(request.round()));
         } else if (message instanceof Message.BlockRequest request) {
@@ -75,15 +75,15 @@ public final class WireCodec {
                     .setFrom(request.from().number())
                     .setCount(request.count()));
         } else if (message instanceof Message.BlockResponse blockResponse) {
-            Wire.Deliver.Builder body = Wire.Deliver.newBuilder()
+            Wire.BlockResponse.Builder body = Wire.BlockResponse.newBuilder()
                     .setBlock(ToWire.block(blockResponse.block()))
                     .setById(blockResponse.byId());
             blockResponse
                     .finalization()
                     .ifPresent(certificate -> body.setFinalization(ToWire.certificate(certificate)));
-            wire.setDeliver(body);
+            wire.setBlockResponse(body);
         } else if (message instanceof Message.EvidenceMessage evidenceMessage) {
-            wire.setAccuse(ToWire.evidence(evidenceMessage.evidence()));
+            wire.setEvidence(ToWire.evidence(evidenceMessage.evidence()));
         } else if (message instanceof Message.HistoryRequest request) {
             wire.setHistoryRequest(Wire.HistoryRequest.newBuilder()
                     .setQuery(ToWire.historyQuery(request.query()))
@@ -99,17 +99,17 @@ public final class WireCodec {
 
     private static Message message(MessageKind kind, Wire.Envelope wire) {
         return switch (kind) {
-            case PROPOSE -> propose(wire.getPropose());
-            case CAST_VOTE -> new Message.VoteMessage(FromWire.vote(wire.getCastVote()));
-            case CERTIFY -> new Message.CertificateMessage(FromWire.certificate(wire.getCertify()));
-            case PASS -> pass(wire.getPass());
-            case REPORT -> new Message.StatusMessage(FromWire.status(wire.getReport()));
+            case PROPOSAL -> proposal(wire.getProposal());
+            case VOTE -> new Message.VoteMessage(FromWire.vote(wire.getVote()));
+            case CERTIFICATE -> new Message.CertificateMessage(FromWire.certificate(wire.getCertificate()));
+            case TRANSACTIONS -> transactions(wire.getTransactions());
+            case STATUS -> new Message.StatusMessage(FromWire.status(wire.getStatus()));
             case VOTE_REQUEST -> new Message.VoteRequest(FromWire.round(wire.getVoteRequest()));
             case BLOCK_REQUEST ->
                 new Message.BlockRequest(FromWire.blockId(wire.getBlockRequest().getBlock()));
             case RANGE_REQUEST -> rangeRequest(wire.getRangeRequest());
-            case DELIVER -> deliver(wire.getDeliver());
-            case ACCUSE -> new Message.EvidenceMessage(FromWire.evidence(wire.getAccuse()));
+            case BLOCK_RESPONSE -> blockResponse(wire.getBlockResponse());
+            case EVIDENCE -> new Message.EvidenceMessage(FromWire.evidence(wire.getEvidence()));
             case HISTORY_REQUEST ->
                 new Message.HistoryRequest(
                         FromWire.historyQuery(wire.getHistoryRequest().getQuery()),
@@ -122,14 +122,14 @@ public final class WireCodec {
         };
     }
 
-    private static Message propose(Wire.Propose wire) {
-        FromWire.require(wire.hasProposal(), "a propose has no proposal");
+    private static Message proposal(Wire.ProposalMessage wire) {
+        FromWire.require(wire.hasProposal(), "a proposal message has no proposal");
         return new Message.ProposalMessage(
                 FromWire.proposal(wire.getProposal()),
                 wire.hasEntry() ? Optional.of(FromWire.certificate(wire.getEntry())) : Optional.empty());
     }
 
-    private static Message pass(Wire.Pass wire) {
+    private static Message transactions(Wire.Transactions wire) {
         return new Message.TransactionsMessage(
                 wire.hasRound() ? Optional.of(FromWire.round(wire.getRound())) : Optional.empty(),
                 FromWire.transactions(wire.getTransactionsList()));
@@ -142,8 +142,8 @@ public final class WireCodec {
         return new Message.RangeRequest(new Height(wire.getFrom()), wire.getCount());
     }
 
-    private static Message deliver(Wire.Deliver wire) {
-        FromWire.require(wire.hasBlock(), "a deliver has no block");
+    private static Message blockResponse(Wire.BlockResponse wire) {
+        FromWire.require(wire.hasBlock(), "a block response has no block");
         return new Message.BlockResponse(
                 FromWire.block(wire.getBlock()),
                 wire.hasFinalization() ? Optional.of(FromWire.certificate(wire.getFinalization())) : Optional.empty(),

@@ -32,7 +32,7 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
             // consensus.md, Epochs: no block follows the last one in its epoch
             return Optional.of("its parent is the last block of the epoch");
         }
-        if (config.limits().areBrokenBy(header)) {
+        if (config.limits().areExceededBy(header)) {
             return Optional.of(header.transactionCount() + " transactions of " + header.operationCount()
                     + " operations and " + header.bodySize() + " bytes are over the limits: "
                     + config.limits());

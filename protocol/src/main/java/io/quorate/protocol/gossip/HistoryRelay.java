@@ -104,7 +104,7 @@ public final class HistoryRelay {
     public void onResponse(PeerId from, Message.HistoryResponse response, ValidatorSet set) {
         HistoryAnswer answer = response.answer();
         PendingRequest known = requests.get(answer.query().validator());
-        if (known != null && known.query.equals(answer.query()) && known.answered.add(answer.giver())) {
+        if (known != null && known.query.equals(answer.query()) && known.answered.add(answer.responder())) {
             towardsAuthor(response, set, known.routes).stream()
                     .filter(peer -> !peer.equals(from))
                     .forEach(peer -> network.send(peer, response));

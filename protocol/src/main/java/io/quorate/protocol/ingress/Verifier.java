@@ -54,7 +54,7 @@ public final class Verifier {
         this.votes = votes;
         this.transactions = transactions;
         this.known = known;
-        this.maxAccusationBytes = Limits.accusation(votes);
+        this.maxAccusationBytes = Limits.evidenceTransaction(votes);
     }
 
     /** A verifier for the chain of a genesis, without a cache. */
@@ -92,11 +92,11 @@ public final class Verifier {
      */
     public Verdict<HistoryAnswer> historyResponse(Message.HistoryResponse response, EpochSets sets) {
         HistoryAnswer answer = response.answer();
-        if (!isMember(answer.giver(), sets)) {
+        if (!isMember(answer.responder(), sets)) {
             return new Verdict.Undecided<>(sets.latest());
         }
         Verdict<HistoryAnswer> verdict =
-                signed(answer, answer.giver(), SigningBytes.of(chain, answer), response.signature());
+                signed(answer, answer.responder(), SigningBytes.of(chain, answer), response.signature());
         if (!(verdict instanceof Verdict.Accepted<HistoryAnswer>)) {
             return verdict;
         }
@@ -198,7 +198,7 @@ public final class Verifier {
         if (!block.header().chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
-        if (limits.areBrokenBy(block.header())) {
+        if (limits.areExceededBy(block.header())) {
             return accepted(new CheckedBlock(block, Optional.of(new Flaw.OverLimits())));
         }
         if (!block.bodyMatchesHeader()) {
@@ -256,7 +256,7 @@ public final class Verifier {
                 return checked.map(never -> evidence);
             }
         }
-        if (evidence instanceof Evidence.InvalidHeader invalid && !limits.areBrokenBy(invalid.header())) {
+        if (evidence instanceof Evidence.InvalidHeader invalid && !limits.areExceededBy(invalid.header())) {
             return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid && hasValidSignature(invalid.transaction())) {

@@ -124,8 +124,7 @@ public final class ReceiptBuilder {
      * began with, unless that is genesis. Empty if they are too many or too long for a receipt, as no reader takes them.
      */
     public Optional<List<Step>> path(BlockHeader block, EpochStart epoch) {
-        return wholePath(block, epoch)
-                .filter(steps -> StoredForms.encode(steps.toArray(Step[]::new)).length <= Receipt.MAX_BYTES);
+        return wholePath(block, epoch).filter(steps -> StoredForms.encodeSteps(steps).length <= Receipt.MAX_BYTES);
     }
 
     /**
@@ -143,8 +142,7 @@ public final class ReceiptBuilder {
                         new ArrayList<>(),
                         new Trust(start.height(), from, start.set(), start.set().hash()),
                         block))
-                .filter(steps ->
-                        steps.size() > 1 && StoredForms.encode(steps.toArray(Step[]::new)).length <= Receipt.MAX_BYTES)
+                .filter(steps -> steps.size() > 1 && StoredForms.encodeSteps(steps).length <= Receipt.MAX_BYTES)
                 .orElse(List.of());
     }
 

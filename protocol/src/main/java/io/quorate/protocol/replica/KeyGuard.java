@@ -194,7 +194,7 @@ final class KeyGuard {
         if (!own.equals(Optional.of(answer.query().validator()))) {
             histories.onResponse(from, response, set());
         } else if (startup.hasAsked(answer.query())) {
-            if (own.equals(Optional.of(answer.giver()))) {
+            if (own.equals(Optional.of(answer.responder()))) {
                 // This replica may be behind, so use the later epoch of the two.
                 Epoch here = consensus.state().round().epoch();
                 Epoch there = answer.finalized().epoch();

@@ -173,10 +173,10 @@ final class StartupGuard {
         journalIncomplete |= hasNewVote;
         isBehind |= answer.finalized().isAfter(finalizedAtStart);
         AnswerProgress before =
-                answers.getOrDefault(answer.giver(), new AnswerProgress(false, Round.GENESIS, Round.GENESIS));
+                answers.getOrDefault(answer.responder(), new AnswerProgress(false, Round.GENESIS, Round.GENESIS));
         boolean advances = answer.complete() || answer.upTo().isAfter(before.upTo());
         if (!before.complete() && advances && !answer.query().above().isAfter(before.upTo())) {
-            answers.put(answer.giver(), new AnswerProgress(answer.complete(), answer.upTo(), answer.finalized()));
+            answers.put(answer.responder(), new AnswerProgress(answer.complete(), answer.upTo(), answer.finalized()));
         }
     }
 

@@ -220,7 +220,8 @@ final class TransactionPool {
         int bytes = 0;
         for (Transaction transaction : transactions) {
             if (!chunk.isEmpty()
-                    && (chunk.size() >= Limits.MAX_PASSED || bytes + transaction.size() > Limits.MAX_PASSED_BYTES)) {
+                    && (chunk.size() >= Limits.MAX_FORWARDED
+                            || bytes + transaction.size() > Limits.MAX_FORWARDED_BYTES)) {
                 messages.add(new Message.TransactionsMessage(messages.isEmpty() ? round : Optional.empty(), chunk));
                 chunk = new ArrayList<>();
                 bytes = 0;

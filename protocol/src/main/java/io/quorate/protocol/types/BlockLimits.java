@@ -22,7 +22,7 @@ public record BlockLimits(int bytes, int transactions, int operations) {
     }
 
     /** Whether a header exceeds a limit. The header alone is enough: it commits to the counts and size of its body. */
-    public boolean areBrokenBy(BlockHeader header) {
+    public boolean areExceededBy(BlockHeader header) {
         return header.transactionCount() > transactions
                 || header.operationCount() > operations
                 || header.bodySize() > bytes;

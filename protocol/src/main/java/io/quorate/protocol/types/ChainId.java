@@ -2,7 +2,7 @@ package io.quorate.protocol.types;
 
 import io.quorate.crypto.hash.Hash;
 
-/** A chain's id: the hash of the genesis file's bytes. Everything that is signed includes it. */
+/** A chain's id: the hash of the canonical form of its genesis. Everything that is signed includes it. */
 public record ChainId(Hash hash) implements Comparable<ChainId> {
     @Override
     public int compareTo(ChainId other) {

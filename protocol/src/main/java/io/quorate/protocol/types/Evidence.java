@@ -197,7 +197,8 @@ public sealed interface Evidence {
         public InvalidTransaction {
             requireProposers(vote, header);
             if (transaction.size() > Transaction.MAX_BYTES) {
-                throw new IllegalArgumentException("a transaction of " + transaction.size() + " bytes is no evidence");
+                throw new IllegalArgumentException(
+                        "a transaction of " + transaction.size() + " bytes is too long for evidence");
             }
             if (path.leafCount() != header.transactionCount()
                     || !path.proves(header.transactionsRoot(), transaction.bytes())) {

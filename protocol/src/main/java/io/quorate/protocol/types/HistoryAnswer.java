@@ -7,14 +7,15 @@ import java.util.List;
  * A validator's answer to a {@link HistoryQuery}: the votes of the asking validator that it holds, alone or as part of
  * a certificate.
  *
- * @param query the question
- * @param giver the key of the validator that answers
- * @param finalized the round of the giver's highest finalization; the giver holds no votes of this or earlier rounds
+ * @param query the query that this answers
+ * @param responder the key of the validator that answers
+ * @param finalized the round of the responder's highest finalization; the responder holds no votes of this or earlier rounds
  * @param complete whether these are all votes above {@link HistoryQuery#above}; if not, more follow above the last one
  * @param votes lowest round first, at most {@link #MAX_VOTES}; the votes of one round are never split
  */
-public record HistoryAnswer(HistoryQuery query, PublicKey giver, Round finalized, boolean complete, List<Vote> votes) {
-    /** The most votes of one answer. */
+public record HistoryAnswer(
+        HistoryQuery query, PublicKey responder, Round finalized, boolean complete, List<Vote> votes) {
+    /** Maximum number of votes in one answer. */
     public static final int MAX_VOTES = 256;
 
     /**

@@ -89,7 +89,7 @@ public sealed interface Message {
     record HistoryResponse(HistoryAnswer answer, Signature signature) implements Message {}
 
     /**
-     * A request for a part of a snapshot, or the answer. It goes to the machines of {@code protocol.sync}, not to
+     * A request for a part of a snapshot, or the answer. It goes to the state machines of {@code protocol.sync}, not to
      * the replica.
      */
     @SuppressWarnings("ArrayRecordComponent") // compared by their bytes

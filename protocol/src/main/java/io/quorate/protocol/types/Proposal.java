@@ -5,7 +5,7 @@ public record Proposal(Block block, Vote vote) {
     /**
      * Checks that the two belong together.
      *
-     * @throws IllegalArgumentException if the vote is no notarize, or names another block or epoch
+     * @throws IllegalArgumentException if the vote is not a notarize, or names another block or epoch
      */
     public Proposal {
         Subject subject = vote.subject();

@@ -29,13 +29,13 @@ public record Staking(
      */
     public static final Staking DEFAULT = new Staking(500, 100, true, true, List.of());
 
-    /** Stake of an account that is no validator yet. */
+    /** Stake of an account that is not a validator yet. */
     public record Allotment(PublicKey account, VotingPower stake) {}
 
     /**
      * Copies the list.
      *
-     * @throws IllegalArgumentException if a penalty is no share of a whole, or there are too many allotments
+     * @throws IllegalArgumentException if a penalty is outside 0 to 100%, or there are too many allotments
      */
     public Staking {
         allotments = List.copyOf(allotments);

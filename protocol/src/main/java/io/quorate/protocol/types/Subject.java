@@ -24,7 +24,7 @@ public record Subject(VoteKind kind, Round round, View parentView, BlockId block
         }
         boolean namesBlock = !block.hash().equals(NO_BLOCK.hash());
         if (kind == VoteKind.NULLIFY ? namesBlock || parentView.number() != 0 : !namesBlock) {
-            throw new IllegalArgumentException("a " + kind.verb() + " has the wrong parts");
+            throw new IllegalArgumentException("a " + kind.verb() + " has invalid fields");
         }
         if (!parentView.isBefore(round.view())) {
             throw new IllegalArgumentException("parent view " + parentView + " is not before view " + round.view());

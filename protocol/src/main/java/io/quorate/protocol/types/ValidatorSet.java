@@ -80,7 +80,7 @@ public final class ValidatorSet {
         return validators.size();
     }
 
-    /** Most bytes that one signature of each validator takes. No scheme has signatures of more than twice its keys' length. */
+    /** Maximum total length of one signature from each validator. No scheme has signatures of more than twice its keys' length. */
     public int maxSignatureBytes() {
         return validators().stream()
                 .mapToInt(validator -> 2 * validator.key().length())

@@ -35,7 +35,7 @@ final class Golden {
         }
     }
 
-    /** The bytes of a golden file, as an older node may have written them. */
+    /** The bytes of a golden file. */
     static byte[] read(String name) {
         try {
             String text = Files.readString(DIRECTORY.resolve(name + ".hex"), StandardCharsets.US_ASCII);

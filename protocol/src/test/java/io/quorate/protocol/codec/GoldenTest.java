@@ -188,7 +188,7 @@ class GoldenTest {
                 new Message.EvidenceMessage(CONFLICT),
                 new Message.HistoryRequest(ANSWER.query(), signature(0x61)),
                 new Message.HistoryResponse(ANSWER, signature(0x62)),
-                new Message.SnapshotMessage(bytes(5, 0x63)));
+                new Message.SnapshotMessage(SnapshotContent.encode(snapshotReply())));
     }
 
     @ParameterizedTest
@@ -224,6 +224,7 @@ class GoldenTest {
                         StoredForms::evidence),
                 new Stored<>(
                         "evidence-conflicting-certificates", COLLUSION, StoredForms::encode, StoredForms::evidence),
+                new Stored<>("stored-steps", ENTRY_RECEIPT.steps(), StoredForms::encodeSteps, StoredForms::steps),
                 new Stored<>("stored-results", RESULTS, StoredForms::encode, StoredForms::results));
     }
 
@@ -239,5 +240,16 @@ class GoldenTest {
         byte[] bytes = new byte[length];
         Arrays.fill(bytes, (byte) value);
         return bytes;
+    }
+
+    private static SnapshotContent snapshotReply() {
+        List<Receipt.Step> steps = ENTRY_RECEIPT.steps();
+        ValidatorSet set = steps.get(0).set();
+        return new SnapshotContent.Reply(
+                new Height(1),
+                new Height(2),
+                Optional.of(new SnapshotContent.Offer(steps, BLOCK, set)),
+                Optional.of(new SnapshotContent.TrustedHeader(BLOCK.header(), set)),
+                steps);
     }
 }

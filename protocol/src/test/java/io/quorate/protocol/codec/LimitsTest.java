@@ -197,8 +197,8 @@ class LimitsTest {
     }
 
     private static List<Transaction> largestTransactions() {
-        int each = Limits.MAX_PASSED_BYTES / Limits.MAX_PASSED;
-        return Collections.nCopies(Limits.MAX_PASSED, transactionOfSize(each));
+        int each = Limits.MAX_FORWARDED_BYTES / Limits.MAX_FORWARDED;
+        return Collections.nCopies(Limits.MAX_FORWARDED, transactionOfSize(each));
     }
 
     private static Transaction transaction(int operationBytes) {
@@ -222,11 +222,11 @@ class LimitsTest {
 
     @Test
     void votesAreSmallAndProposalsAreTheLargestMessages() {
-        assertThat(Limits.WIDEST.bytes(MessageKind.CAST_VOTE)).isLessThan(5_000);
-        assertThat(Limits.WIDEST.bytes(MessageKind.REPORT)).isLessThan(32 * 1024);
-        assertThat(Limits.of(genesis(1 << 20, 5_000), scheme(64)).bytes(MessageKind.ACCUSE))
+        assertThat(Limits.WIDEST.bytes(MessageKind.VOTE)).isLessThan(5_000);
+        assertThat(Limits.WIDEST.bytes(MessageKind.STATUS)).isLessThan(32 * 1024);
+        assertThat(Limits.of(genesis(1 << 20, 5_000), scheme(64)).bytes(MessageKind.EVIDENCE))
                 .isLessThan(144 * 1024);
-        assertThat(Limits.WIDEST.bytes()).isEqualTo(Limits.WIDEST.bytes(MessageKind.PROPOSE));
+        assertThat(Limits.WIDEST.bytes()).isEqualTo(Limits.WIDEST.bytes(MessageKind.PROPOSAL));
         assertThat(Limits.WIDEST.bytes()).isLessThan(16 * 1024 * 1024);
     }
 
@@ -237,11 +237,11 @@ class LimitsTest {
             assertThat(transaction(evidence.length + 48).size())
                     .as("signatures of %s bytes", length)
                     .isGreaterThan(Transaction.MAX_BYTES)
-                    .isLessThanOrEqualTo(Limits.accusation(scheme(length)));
+                    .isLessThanOrEqualTo(Limits.evidenceTransaction(scheme(length)));
         }
         assertThat(transaction(StoredForms.encode(deepestEvidence()).length + 48)
                         .size())
-                .isLessThanOrEqualTo(Limits.accusation(scheme(64)));
+                .isLessThanOrEqualTo(Limits.evidenceTransaction(scheme(64)));
         assertThatThrownBy(() -> transaction(Transaction.MAX_EVIDENCE_BYTES))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> transaction(List.of(new byte[Transaction.MAX_BYTES], new byte[1])))
@@ -253,10 +253,10 @@ class LimitsTest {
     void limitsFollowTheChainsSignatureSchemeAndBlockSize() {
         Limits ed25519 = Limits.of(genesis(1 << 20, 5_000), scheme(64));
         Limits falcon = Limits.of(genesis(4 << 20, 5_000), scheme(1_462));
-        assertThat(ed25519.bytes(MessageKind.CAST_VOTE)).isLessThan(250);
-        assertThat(falcon.bytes(MessageKind.CAST_VOTE) - ed25519.bytes(MessageKind.CAST_VOTE))
+        assertThat(ed25519.bytes(MessageKind.VOTE)).isLessThan(250);
+        assertThat(falcon.bytes(MessageKind.VOTE) - ed25519.bytes(MessageKind.VOTE))
                 .isEqualTo(1_462 - 64);
-        assertThat(ed25519.bytes(MessageKind.PROPOSE)).isBetween(1 << 20, 2 << 20);
+        assertThat(ed25519.bytes(MessageKind.PROPOSAL)).isBetween(1 << 20, 2 << 20);
 
         byte[] longer = WireCodec.encode(new Message.VoteMessage(
                 new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[65]))));
@@ -270,7 +270,7 @@ class LimitsTest {
     void aGenesisWithBlocksTooLargeOrTooSmallIsRefused() {
         for (Genesis genesis : List.of(
                 genesis(0, 1),
-                genesis(Limits.accusation(scheme(64)) - 1, 1),
+                genesis(Limits.evidenceTransaction(scheme(64)) - 1, 1),
                 genesis(Limits.MAX_BODY_BYTES + 1, 1),
                 genesis(Limits.MAX_BODY_BYTES, 0))) {
             assertThatThrownBy(() -> Limits.of(genesis, scheme(64))).isInstanceOf(IllegalArgumentException.class);
@@ -279,10 +279,10 @@ class LimitsTest {
 
     @Test
     void theLongestTransactionFitsTheSmallestAllowedBlock() {
-        int longest = Limits.accusation(scheme(64));
-        assertThat(Limits.of(genesis(longest, 1), scheme(64)).bytes(MessageKind.PROPOSE))
+        int longest = Limits.evidenceTransaction(scheme(64));
+        assertThat(Limits.of(genesis(longest, 1), scheme(64)).bytes(MessageKind.PROPOSAL))
                 .isGreaterThan(longest);
-        assertThat(Limits.accusation(scheme(Signature.MAX_BYTES)))
+        assertThat(Limits.evidenceTransaction(scheme(Signature.MAX_BYTES)))
                 .as("some valid genesis has room for evidence with the longest signatures")
                 .isLessThanOrEqualTo(Limits.MAX_BODY_BYTES);
     }
@@ -349,7 +349,7 @@ class LimitsTest {
     @Test
     void encodingAMessageOverItsLimitIsAProgrammingError() {
         Message pass = new Message.TransactionsMessage(
-                Optional.empty(), Collections.nCopies(Limits.MAX_PASSED, transaction(Transaction.MAX_BYTES / 2)));
+                Optional.empty(), Collections.nCopies(Limits.MAX_FORWARDED, transaction(Transaction.MAX_BYTES / 2)));
         assertThatThrownBy(() -> WireCodec.encode(pass)).isInstanceOf(IllegalStateException.class);
     }
 

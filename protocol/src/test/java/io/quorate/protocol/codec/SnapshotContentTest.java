@@ -12,6 +12,7 @@ import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Height;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** The encoding of snapshot messages. A changed vector is a changed protocol. */
 class SnapshotContentTest {
-    private static final String ONE = "0000000000000001";
-    private static final String TWO = "0000000000000002";
     private static final byte[] A = {0x61};
     private static final byte[] B = {0x62};
 
@@ -41,15 +40,14 @@ class SnapshotContentTest {
         Height one = new Height(1);
         hasBytes(
                 new Query(one, new Epoch(2), new Height(3), new Height(4), true),
-                "01" + ONE + TWO + "0000000000000003" + "0000000000000004" + "01");
-        hasBytes(new Request(one, A, B), "03" + ONE + "0000000161" + "0000000162");
+                "0a0a" + "0801" + "1002" + "1803" + "2004" + "2801");
+        hasBytes(new Request(one, A, B), "1a08" + "0801" + "120161" + "1a0162");
         hasBytes(
                 new Part(one, A, true, List.of(new StateEntry(StateKey.of(A), B))),
-                "04" + ONE + "0000000161" + "01" + "0000000161" + "0000000162");
-        hasBytes(new None(one), "05" + ONE);
+                "220f" + "0801" + "120161" + "1801" + "2206" + "0a0161" + "120162");
+        hasBytes(new None(one), "2a02" + "0801");
         hasBytes(
-                new Reply(one, new Height(2), Optional.empty(), Optional.empty(), List.of()),
-                "06" + ONE + TWO + "00000000".repeat(4));
+                new Reply(one, new Height(2), Optional.empty(), Optional.empty(), List.of()), "1204" + "0801" + "1002");
     }
 
     @Test
@@ -58,8 +56,30 @@ class SnapshotContentTest {
     }
 
     @Test
-    void aReplyWithinAReplyIsRefused() {
-        isRefused(HexFormat.of().parseHex("06" + ONE + TWO + "0000000106" + "00000000".repeat(3)), "offer");
+    void anOfferWithoutAProofIsRefused() {
+        isRefused(HexFormat.of().parseHex("12021a00"), "steps is empty");
+    }
+
+    @Test
+    void aPartCannotPassAsAQuery() {
+        byte[] both = HexFormat.of().parseHex("0a00" + "2200");
+        assertThat(SnapshotContent.expectsReply(both)).isTrue();
+        isRefused(both, "canonical");
+    }
+
+    @Test
+    void theEntriesOfAPartAreCountedBeforeTheyAreParsed() {
+        List<StateEntry> tiny =
+                Collections.nCopies(SnapshotContent.PART_BYTES / 2 + 1, new StateEntry(StateKey.of(A), new byte[0]));
+        isRefused(SnapshotContent.encode(new Part(Height.ZERO, A, true, tiny)), "more than 131072 times");
+    }
+
+    @Test
+    void aRequestWithTheLongestKeysIsARequest() {
+        byte[] key = new byte[StateKey.MAX_BYTES];
+        byte[] bytes = SnapshotContent.encode(new Request(new Height(Long.MAX_VALUE), key, key));
+        assertThat(SnapshotContent.expectsReply(bytes)).isTrue();
+        assertThat(SnapshotContent.decode(bytes)).isInstanceOf(Request.class);
     }
 
     @Test

@@ -229,24 +229,26 @@ class WireCodecTest {
 
     @Test
     void tooManyTransactionsAreRefusedBeforeTheyAreDecoded() {
-        Wire.Pass.Builder pass = Wire.Pass.newBuilder();
-        for (int i = 0; i <= Limits.MAX_PASSED; i++) {
+        Wire.Transactions.Builder pass = Wire.Transactions.newBuilder();
+        for (int i = 0; i <= Limits.MAX_FORWARDED; i++) {
             pass.addTransactions(ByteString.EMPTY);
         }
-        assertRefused(Wire.Envelope.newBuilder().setPass(pass), "more than 1000 times");
+        assertRefused(Wire.Envelope.newBuilder().setTransactions(pass), "more than 1000 times");
     }
 
     @Test
     void aTransactionOverItsLimitIsRefused() {
-        Wire.Pass.Builder pass =
-                Wire.Pass.newBuilder().addTransactions(ByteString.copyFrom(new byte[Limits.WIDEST.accusation() + 1]));
-        assertRefused(Wire.Envelope.newBuilder().setPass(pass), "longer than " + Limits.WIDEST.accusation() + " bytes");
+        Wire.Transactions.Builder pass = Wire.Transactions.newBuilder()
+                .addTransactions(ByteString.copyFrom(new byte[Limits.WIDEST.evidenceTransaction() + 1]));
+        assertRefused(
+                Wire.Envelope.newBuilder().setTransactions(pass),
+                "longer than " + Limits.WIDEST.evidenceTransaction() + " bytes");
     }
 
     @Test
     void aMessageOverTheLimitOfItsKindIsRefused() {
-        byte[] bytes = new byte[Limits.WIDEST.bytes(MessageKind.CAST_VOTE) + 1];
-        bytes[0] = (byte) MessageKind.CAST_VOTE.firstByte();
+        byte[] bytes = new byte[Limits.WIDEST.bytes(MessageKind.VOTE) + 1];
+        bytes[0] = (byte) MessageKind.VOTE.firstByte();
         assertRefused(bytes, "over its limit");
     }
 
@@ -256,7 +258,7 @@ class WireCodecTest {
                 .setSubject(ToWire.subject(new Samples(1).subject()))
                 .setSigners(Wire.Signers.newBuilder().setSetSize(1_001).setBitmap(ByteString.EMPTY))
                 .build();
-        assertRefused(Wire.Envelope.newBuilder().setCertify(certificate), "at most 1000 validators");
+        assertRefused(Wire.Envelope.newBuilder().setCertificate(certificate), "at most 1000 validators");
     }
 
     @Test
@@ -273,16 +275,16 @@ class WireCodecTest {
 
     @Test
     void missingPartsAreNamed() {
-        assertRefused(Wire.Envelope.newBuilder().setPropose(Wire.Propose.getDefaultInstance()), "no proposal");
-        assertRefused(Wire.Envelope.newBuilder().setCastVote(Wire.Vote.getDefaultInstance()), "no subject");
+        assertRefused(Wire.Envelope.newBuilder().setProposal(Wire.ProposalMessage.getDefaultInstance()), "no proposal");
+        assertRefused(Wire.Envelope.newBuilder().setVote(Wire.Vote.getDefaultInstance()), "no subject");
         assertRefused(
-                Wire.Envelope.newBuilder().setCertify(Wire.Certificate.getDefaultInstance()),
+                Wire.Envelope.newBuilder().setCertificate(Wire.Certificate.getDefaultInstance()),
                 "no subject or no signers");
-        assertRefused(Wire.Envelope.newBuilder().setReport(Wire.Status.getDefaultInstance()), "lacks a round");
-        assertRefused(Wire.Envelope.newBuilder().setDeliver(Wire.Deliver.getDefaultInstance()), "no block");
+        assertRefused(Wire.Envelope.newBuilder().setStatus(Wire.Status.getDefaultInstance()), "lacks a round");
+        assertRefused(Wire.Envelope.newBuilder().setBlockResponse(Wire.BlockResponse.getDefaultInstance()), "no block");
         assertRefused(
                 Wire.Envelope.newBuilder()
-                        .setDeliver(Wire.Deliver.newBuilder().setBlock(Wire.Block.getDefaultInstance())),
+                        .setBlockResponse(Wire.BlockResponse.newBuilder().setBlock(Wire.Block.getDefaultInstance())),
                 "a header has " + BlockHeader.BYTES + " bytes");
     }
 
@@ -332,7 +334,7 @@ class WireCodecTest {
     }
 
     private static Wire.Envelope.Builder accuse(Wire.Evidence evidence) {
-        return Wire.Envelope.newBuilder().setAccuse(evidence);
+        return Wire.Envelope.newBuilder().setEvidence(evidence);
     }
 
     @Test

@@ -207,13 +207,13 @@ class EvidenceTest {
         int transactions = header.transactionCount();
         int operations = header.operationCount();
         assertThat(operations).isPositive();
-        assertThat(new BlockLimits(bytes, transactions, operations).areBrokenBy(header))
+        assertThat(new BlockLimits(bytes, transactions, operations).areExceededBy(header))
                 .isFalse();
         for (BlockLimits lower : List.of(
                 new BlockLimits(bytes - 1, transactions, operations),
                 new BlockLimits(bytes, transactions - 1, operations),
                 new BlockLimits(bytes, transactions, operations - 1))) {
-            assertThat(lower.areBrokenBy(header)).as("%s", lower).isTrue();
+            assertThat(lower.areExceededBy(header)).as("%s", lower).isTrue();
         }
     }
 }

@@ -65,7 +65,8 @@ final class ValidatorKeys {
                         Duration.ofMillis(scenario.chain().deltaMillis()),
                         Duration.ofMillis(scenario.chain().blockIntervalMillis()),
                         Duration.ofMillis(scenario.chain().epochMillis()),
-                        new BlockLimits(Math.max(MAX_BLOCK_BYTES, Limits.accusation(votes)), MAX_BLOCK_TRANSACTIONS),
+                        new BlockLimits(
+                                Math.max(MAX_BLOCK_BYTES, Limits.evidenceTransaction(votes)), MAX_BLOCK_TRANSACTIONS),
                         members)
                 .withModules(Ledger.SPECS);
     }

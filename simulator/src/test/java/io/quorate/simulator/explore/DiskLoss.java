@@ -107,12 +107,12 @@ final class DiskLoss {
         answer(honest, finalized, held);
     }
 
-    private void answer(int giver, Round finalized, List<Vote> votes) {
-        Signer signer = statements.explorerChain.signer(giver);
+    private void answer(int responder, Round finalized, List<Vote> votes) {
+        Signer signer = statements.explorerChain.signer(responder);
         HistoryAnswer answer = new HistoryAnswer(question.orElseThrow(), signer.publicKey(), finalized, true, votes);
         Message response = new Message.HistoryResponse(
                 answer, signer.sign(SigningBytes.of(statements.explorerChain.genesis.chain(), answer)));
-        if (!replica.receive(ExplorerReplica.peer(giver), response)) {
+        if (!replica.receive(ExplorerReplica.peer(responder), response)) {
             throw new IllegalStateException("an answer was refused");
         }
     }

@@ -18,8 +18,7 @@ import java.util.function.Consumer;
  *                                   5 evidence           6 silenced: epoch 8   7 resumed: epoch 8, view 8
  * </pre>
  *
- * <p>New types may be added: this version reads older journals, and older versions refuse types that they do not know.
- * The buffer is reused. Not thread-safe.
+ * <p>The buffer is reused. Not thread-safe.
  */
 final class JournalBatch {
     /** Maximum length of an entry's body. Larger than any block or certificate. */

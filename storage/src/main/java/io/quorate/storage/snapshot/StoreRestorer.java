@@ -155,7 +155,7 @@ public final class StoreRestorer implements StagingStore {
             } else {
                 put(changes, head.header(), origin.get(origin.size() - 1).certificate());
                 put(changes, head);
-                changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encode(origin.toArray(Step[]::new)));
+                changes.put(Column.META, RocksBlockStore.ORIGIN, StoredForms.encodeSteps(origin));
             }
             changes.put(Column.META, RocksBlockStore.OLDEST, Records.key(head.height()));
             changes.put(Column.META, RocksBlockStore.HEAD, Records.encode(new HeadMark(head.height(), epoch.epoch())));

@@ -244,11 +244,11 @@ class FileSigningJournalTest {
         journal.append(new Entry.Stored(
                 StoredSamples.block(random, new Height(7), new BlockId(StoredSamples.hash("parent")), Epoch.ZERO)));
         journal.sync();
-        String golden;
-        try (var in = FileSigningJournalTest.class.getResourceAsStream("/golden/signing-journal.hex")) {
-            golden = in == null ? "no golden file" : new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+        Path golden = Path.of("src/test/resources/golden/signing-journal.hex");
+        if (Boolean.getBoolean("golden.write")) {
+            Files.writeString(golden, dump(disks.bytes()));
         }
-        assertThat(dump(disks.bytes())).isEqualTo(golden);
+        assertThat(dump(disks.bytes())).isEqualTo(Files.readString(golden));
         assertThat(new String(disks.root.bytes(BasePath.JOURNAL_MARKER), StandardCharsets.US_ASCII))
                 .isEqualTo("signing journal 0102030405060708090a0b0c0d0e0f10\n");
     }

@@ -2,11 +2,14 @@ package io.quorate.storage.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.protocol.checkpoint.StateLog;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateEntry;
 import io.quorate.protocol.port.StateIndex;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.Height;
+import io.quorate.storage.Records;
 import io.quorate.storage.rocks.Column;
 import io.quorate.storage.rocks.Database;
 import io.quorate.storage.rocks.RocksLimits;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -156,5 +160,39 @@ class RecentStateTest {
         key[0] = 1;
         key[key.length - 1] = (byte) (number / 10 * 51);
         return StateKey.of(key);
+    }
+
+    @Test
+    void theLongestKeysWithEmptyAndLongValuesSurviveTheLogAndACheckpoint() {
+        Map<StateKey, Optional<byte[]>> changes = Map.of(
+                StateKey.of("a".repeat(StateKey.MAX_BYTES)), Optional.of(new byte[0]),
+                StateKey.of("b".repeat(StateKey.MAX_BYTES)), Optional.of(new byte[128 * 1024]),
+                StateKey.of("c".repeat(StateKey.MAX_BYTES)), Optional.empty());
+        Consumer<ReadableState> check = state -> changes.forEach((key, value) ->
+                assertThat(state.get(key).map(ByteBuffer::wrap)).isEqualTo(value.map(ByteBuffer::wrap)));
+        Height height = new Height(1);
+        for (boolean crash : new boolean[] {false, true}) {
+            try (Database database = Database.open(directory.resolve("db" + crash), directory, RocksLimits.SMALL)) {
+                if (crash) {
+                    try (Database.Changes log = database.new Changes()) {
+                        log.put(
+                                Column.RECENT,
+                                Records.key(height),
+                                StateLog.encode(new StateChanges(changes), StateIndex.NONE));
+                        log.write();
+                    }
+                } else {
+                    try (RecentState recent = new RecentState(database, StateIndex.NONE, Height.ZERO, 1 << 22)) {
+                        recent.commit(height, new StateChanges(changes), 0);
+                        check.accept(recent::get);
+                        recent.checkpoint();
+                    }
+                }
+                try (RecentState reopened = new RecentState(database, StateIndex.NONE, height, 1 << 22)) {
+                    check.accept(reopened::get);
+                    check.accept(reopened::get); // from the cache
+                }
+            }
+        }
     }
 }

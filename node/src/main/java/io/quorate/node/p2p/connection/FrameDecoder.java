@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.quorate.node.p2p.discovery.PeerRecord;
+import io.quorate.node.p2p.discovery.PeersMessage;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.protocol.codec.MessageKind;
@@ -105,7 +105,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
             case HELLO -> Hello.MAX_BYTES;
             case ACCEPT, PING -> 0;
             case REFUSE -> Refusal.MAX_BYTES;
-            case PEERS -> PeerRecord.MAX_LIST_BYTES;
+            case PEERS -> PeersMessage.MAX_BYTES;
             case BEGIN -> 1 + Integer.BYTES + Frame.CHUNK_BYTES;
             case MORE -> 1 + Frame.CHUNK_BYTES;
             case MESSAGE -> {

@@ -18,17 +18,17 @@ public final class MessageReader {
     /** A message, and the length of its encoding. */
     public record Received(Message message, int bytes) {}
 
-    /** @param stranger whether the peer is currently neither a validator nor reserved */
+    /** @param untrusted whether the peer is currently neither a validator nor reserved */
     public MessageReader(
             MessageCodec codec,
             Traffic traffic,
             PartialMessages partial,
-            BooleanSupplier stranger,
+            BooleanSupplier untrusted,
             Executor eventLoop) {
         this.codec = codec;
         this.traffic = traffic;
         for (Priority priority : Priority.values()) {
-            lanes.put(priority.code(), new Reassembly(codec, priority, partial, stranger, eventLoop));
+            lanes.put(priority.code(), new Reassembly(codec, priority, partial, untrusted, eventLoop));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of partly received messages, of all peers together. Over the limit it drops the oldest partial
- * message, those of strangers first. It also drops a message that takes too long. The sender loses the message and
+ * message, those of untrusted peers first. It also drops a message that takes too long. The sender loses the message and
  * keeps the connection, because being slow is not a fault. Thread-safe.
  */
 public final class PartialMessages {
@@ -32,13 +32,13 @@ public final class PartialMessages {
 
     /** A partly received message. */
     final class Part {
-        private final boolean stranger;
+        private final boolean untrusted;
         private final Consumer<Part> drop;
         private final long since = nanoClock.getAsLong();
         private long size;
 
-        private Part(boolean stranger, Consumer<Part> drop) {
-            this.stranger = stranger;
+        private Part(boolean untrusted, Consumer<Part> drop) {
+            this.untrusted = untrusted;
             this.drop = drop;
         }
 
@@ -69,8 +69,8 @@ public final class PartialMessages {
      *
      * @param drop must release the received bytes; called on any thread, must not block
      */
-    synchronized Part begin(boolean stranger, Consumer<Part> drop) {
-        Part part = new Part(stranger, drop);
+    synchronized Part begin(boolean untrusted, Consumer<Part> drop) {
+        Part part = new Part(untrusted, drop);
         parts.add(part);
         return part;
     }
@@ -78,7 +78,7 @@ public final class PartialMessages {
     private void makeRoom() {
         while (!memory.resize(bytes)) {
             Optional<Part> ofStranger =
-                    parts.stream().filter(part -> part.stranger).findFirst();
+                    parts.stream().filter(part -> part.untrusted).findFirst();
             drop(ofStranger.orElseGet(() -> parts.iterator().next()));
         }
     }

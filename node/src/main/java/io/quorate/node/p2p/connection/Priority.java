@@ -24,9 +24,9 @@ public enum Priority {
 
     public static Priority of(MessageKind kind) {
         return switch (kind) {
-            case CAST_VOTE, CERTIFY, REPORT, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST -> VOTES;
-            case PROPOSE -> PROPOSALS;
-            case PASS, DELIVER, ACCUSE, HISTORY_RESPONSE, SNAPSHOT -> BULK;
+            case VOTE, CERTIFICATE, STATUS, VOTE_REQUEST, BLOCK_REQUEST, RANGE_REQUEST, HISTORY_REQUEST -> VOTES;
+            case PROPOSAL -> PROPOSALS;
+            case TRANSACTIONS, BLOCK_RESPONSE, EVIDENCE, HISTORY_RESPONSE, SNAPSHOT -> BULK;
         };
     }
 }

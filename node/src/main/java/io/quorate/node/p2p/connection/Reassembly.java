@@ -19,7 +19,7 @@ public final class Reassembly {
     private final MessageCodec codec;
     private final Priority priority;
     private final PartialMessages partial;
-    private final BooleanSupplier stranger;
+    private final BooleanSupplier untrusted;
     private final Executor eventLoop;
     private byte[] bytes = NONE;
     private int total;
@@ -27,17 +27,17 @@ public final class Reassembly {
     /** The partial message; null if there is none or it was dropped. */
     private PartialMessages.@Nullable Part part;
 
-    /** @param stranger whether the peer is currently neither a validator nor reserved */
+    /** @param untrusted whether the peer is currently neither a validator nor reserved */
     public Reassembly(
             MessageCodec codec,
             Priority priority,
             PartialMessages partial,
-            BooleanSupplier stranger,
+            BooleanSupplier untrusted,
             Executor eventLoop) {
         this.codec = codec;
         this.priority = priority;
         this.partial = partial;
-        this.stranger = stranger;
+        this.untrusted = untrusted;
         this.eventLoop = eventLoop;
     }
 
@@ -49,7 +49,7 @@ public final class Reassembly {
      */
     public Optional<byte[]> begin(ByteBuf chunk) {
         if (total != 0) {
-            throw new IllegalArgumentException("a message began before the one before was whole");
+            throw new IllegalArgumentException("a new message began before the previous one was complete");
         }
         if (chunk.readableBytes() < Integer.BYTES + 1) {
             throw new IllegalArgumentException("a first chunk without content");
@@ -66,7 +66,7 @@ public final class Reassembly {
         requireFull(chunk, announced);
         total = Math.toIntExact(announced);
         if (total > chunk.readableBytes()) {
-            part = partial.begin(stranger.getAsBoolean(), which -> eventLoop.execute(() -> drop(which)));
+            part = partial.begin(untrusted.getAsBoolean(), which -> eventLoop.execute(() -> drop(which)));
         }
         resize(Math.min(total, 2 * Frame.CHUNK_BYTES));
         return add(chunk);
@@ -80,7 +80,7 @@ public final class Reassembly {
      */
     public Optional<byte[]> more(ByteBuf chunk) {
         if (total == 0) {
-            throw new IllegalArgumentException("a chunk of a message that never began");
+            throw new IllegalArgumentException("a continuation chunk without a first chunk");
         }
         requireFull(chunk, total - filled);
         return add(chunk);

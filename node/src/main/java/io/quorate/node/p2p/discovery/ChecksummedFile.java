@@ -59,11 +59,11 @@ final class ChecksummedFile {
             throw new IOException("it has " + bytes.length + " bytes");
         }
         if (!Arrays.equals(bytes, 0, head.length, head, 0, head.length)) {
-            throw new IOException("it begins otherwise");
+            throw new IOException("unknown file header");
         }
         byte[] hash = Sha256.hash(Arrays.copyOf(bytes, end)).toBytes();
         if (!Arrays.equals(bytes, end, bytes.length, hash, 0, HASH_BYTES)) {
-            throw new IOException("its checksum does not fit");
+            throw new IOException("checksum mismatch");
         }
         return Optional.of(Arrays.copyOfRange(bytes, head.length, end));
     }

@@ -60,11 +60,11 @@ public final class MulticastDns implements AutoCloseable {
     /** The child needs no secret, and the node's options for Java do not suit it. */
     private static final Set<String> INHERITED = Set.of("LANG", "LC_ALL", "LD_LIBRARY_PATH");
 
-    private static final Duration ADDRESS_CHECK = Duration.ofSeconds(5);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration ADDRESS_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
-    /** A child that a stranger has filled or confused, but not ended, is replaced after this time. */
+    /** A child that an untrusted peer has filled or confused, but not ended, is replaced after this time. */
     private static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private final PeerExchange exchange;
@@ -74,7 +74,7 @@ public final class MulticastDns implements AutoCloseable {
     private final ExecutorService threads = Executors.newFixedThreadPool(2, new DefaultThreadFactory("p2p-mdns", true));
     private final AtomicReference<String> lastLine = new AtomicReference<>("");
     // the supervising thread only
-    private Duration pause = FIRST_PAUSE;
+    private Duration pause = INITIAL_BACKOFF;
     private List<InetAddress> lastAddresses = List.of();
 
     private MulticastDns(Identity identity, InetSocketAddress listen, PeerExchange exchange) {
@@ -90,7 +90,7 @@ public final class MulticastDns implements AutoCloseable {
     }
 
     /**
-     * Starts to announce and to look. If that is impossible here, this logs a line and changes nothing else.
+     * Starts announcing and browsing. If that is impossible here, this logs a line and changes nothing else.
      *
      * @param listen where the node listens for peers; only that network is used, or all if the address is a wildcard
      */
@@ -118,8 +118,8 @@ public final class MulticastDns implements AutoCloseable {
     private void runChild() throws IOException, ExecutionException, InterruptedException {
         List<InetAddress> addresses = localAddresses();
         if (addresses.isEmpty()) {
-            pause = FIRST_PAUSE; // a node may start before its network does
-            failed("no network interface takes multicast");
+            pause = INITIAL_BACKOFF; // a node may start before its network does
+            failed("no network interface supports multicast");
             return;
         }
         if (!addresses.equals(lastAddresses)) {
@@ -129,8 +129,8 @@ public final class MulticastDns implements AutoCloseable {
         Process child = child(addresses).start();
         try {
             Future<String> lastWords = threads.submit(() -> read(child));
-            for (long checks = LIFETIME.dividedBy(ADDRESS_CHECK); checks > 0; checks--) {
-                if (child.waitFor(ADDRESS_CHECK.toMillis(), TimeUnit.MILLISECONDS)) {
+            for (long checks = LIFETIME.dividedBy(ADDRESS_CHECK_INTERVAL); checks > 0; checks--) {
+                if (child.waitFor(ADDRESS_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                     failed(lastWords.get());
                     return;
                 }
@@ -138,7 +138,7 @@ public final class MulticastDns implements AutoCloseable {
                     break;
                 }
             }
-            pause = FIRST_PAUSE;
+            pause = INITIAL_BACKOFF;
         } finally {
             child.destroyForcibly();
         }
@@ -152,7 +152,9 @@ public final class MulticastDns implements AutoCloseable {
         command.addAll(List.of(service, String.valueOf(listen.getPort())));
         for (InetAddress local : addresses) {
             command.add(local.getHostAddress());
-            command.add(Base64.getEncoder().encodeToString(exchange.ownAt(local).encoded()));
+            command.add(Base64.getEncoder()
+                    .encodeToString(
+                            PeersMessage.of(List.of(exchange.ownAt(local))).encode()));
         }
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().retainAll(INHERITED);
@@ -161,7 +163,7 @@ public final class MulticastDns implements AutoCloseable {
 
     /** Takes the records that the child reports, until it ends. Returns why it ended. */
     private String read(Process child) throws IOException {
-        String reason = "its process was ended";
+        String reason = "its process was terminated";
         try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith(MulticastDnsMain.RECORD_LINE)) {
@@ -172,7 +174,7 @@ public final class MulticastDns implements AutoCloseable {
                             "--mdns announces this node at " + line.substring(MulticastDnsMain.WORKS_LINE.length()));
                 } else {
                     reason = line.contains("OutOfMemoryError")
-                            ? "its memory is full, as when a machine floods the network with names"
+                            ? "out of memory, as when a machine floods the network with names"
                             : line;
                 }
             }
@@ -188,15 +190,13 @@ public final class MulticastDns implements AutoCloseable {
         }
     }
 
-    /** Warns, and waits ever longer. */
+    /** Warns, and backs off exponentially. */
     private void failed(String reason) throws InterruptedException {
         // A signal that stops the node ends the child, too. That is no failure, so the warning waits for close.
-        Thread.sleep(FIRST_PAUSE.toMillis());
-        log(
-                Level.WARN,
-                "--mdns finds no peers for now (" + reason + "): it tries again; or name some with --bootnodes");
-        Thread.sleep(pause.minus(FIRST_PAUSE).toMillis());
-        pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
+        Thread.sleep(INITIAL_BACKOFF.toMillis());
+        log(Level.WARN, "--mdns finds no peers for now (" + reason + "): retrying; or name peers with --bootnodes");
+        Thread.sleep(pause.minus(INITIAL_BACKOFF).toMillis());
+        pause = Collections.min(List.of(pause.multipliedBy(2), MAX_BACKOFF));
     }
 
     /** Logs changes only. */

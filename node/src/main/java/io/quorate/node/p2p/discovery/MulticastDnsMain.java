@@ -32,8 +32,8 @@ final class MulticastDnsMain {
 
     private static final int READ_PAUSE_MS = 5;
     private static final int ROUND_MS = 1_000;
-    private static final int RECORDS_A_ROUND = 16;
-    private static final int MAX_DEAF_ROUNDS = 30;
+    private static final int RECORDS_PER_ROUND = 16;
+    private static final int MAX_SILENT_ROUNDS = 30;
 
     @SuppressWarnings("SystemOut") // the node reads it
     private static final PrintStream NODE = System.out;
@@ -41,7 +41,8 @@ final class MulticastDnsMain {
     private MulticastDnsMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        // JmDNS would go on without the thread. The message is left out, because it may quote a stranger's packet.
+        // JmDNS would go on without the thread. The message is left out, because it may quote an untrusted peer's
+        // packet.
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, failure) -> end(failure.getClass().getName()));
         new Thread(MulticastDnsMain::awaitNode, "node").start();
@@ -49,7 +50,7 @@ final class MulticastDnsMain {
         int port = Integer.parseInt(arguments[1]);
         Map<String, JmDNS> networks = new LinkedHashMap<>();
         List<String> own = new ArrayList<>();
-        String failure = "no network interface takes multicast";
+        String failure = "no network interface supports multicast";
         for (int i = 2; i < arguments.length; i += 2) {
             try {
                 // Without a name, JmDNS would wait for a reverse look-up.
@@ -66,7 +67,7 @@ final class MulticastDnsMain {
             end(failure);
         }
         report(networks, service, own);
-        end("its own packets have not arrived: see that no firewall drops UDP port 5353");
+        end("its own packets have not arrived: check that no firewall drops UDP port 5353");
     }
 
     private static JmDNS announce(InetAddress local, String service, int port, String record) throws IOException {
@@ -82,7 +83,7 @@ final class MulticastDnsMain {
             throws InterruptedException {
         int deafRounds = 0;
         List<String> heardBefore = List.of();
-        while (deafRounds < MAX_DEAF_ROUNDS) {
+        while (deafRounds < MAX_SILENT_ROUNDS) {
             List<String> records = new ArrayList<>();
             List<String> heard = new ArrayList<>();
             networks.forEach((address, network) -> {
@@ -97,7 +98,7 @@ final class MulticastDnsMain {
             deafRounds = records.isEmpty() ? deafRounds + 1 : 0;
             records.removeAll(own);
             Collections.shuffle(records);
-            records.stream().limit(RECORDS_A_ROUND).forEach(record -> NODE.println(RECORD_LINE + record));
+            records.stream().limit(RECORDS_PER_ROUND).forEach(record -> NODE.println(RECORD_LINE + record));
             Thread.sleep(ROUND_MS);
         }
     }

@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the addresses of peers, from their signed records (network.md, Discovery). Anybody can create peer keys, and a
- * record may contain any address. So a peer's place depends on which address ranges told of it, and on whether this
+ * record may contain any address. So a peer's bucket depends on which address ranges advertised it, and on whether this
  * node has reached it. Thread-safe.
  *
  * <pre>
  *   validators   one peer of each validator in the current set; never removed
  *   reached      answered when this node dialled; few in one address range. A peer is replaced only after it has become
  *                unreachable
- *   heard        all others. A peer counts for the address ranges of the peers that told of it, its sources. When one
- *                source told of too many peers, its oldest is removed. When there are too many in all, the oldest of the
+ *   heard        all others. A peer counts for the address ranges of the peers that advertised it, its sources. When one
+ *                source advertised too many peers, its oldest is removed. When there are too many in all, the oldest of the
  *                source with the most peers is removed
  * </pre>
  */
@@ -62,7 +62,7 @@ public final class PeerBook {
         /** Where the peer is in the space of keys, to find the nearest ones to a key. */
         private BigInteger place;
         /**
-         * The address ranges of the peers that told of it; empty for a validator or a reached peer, which needs no
+         * The address ranges of the peers that advertised it; empty for a validator or a reached peer, which needs no
          * source.
          */
         private final Set<AddressRange> sources = new LinkedHashSet<>();
@@ -95,7 +95,7 @@ public final class PeerBook {
     private final Identity own;
     private final Random random;
     private final Map<PeerId, Entry> entries = new LinkedHashMap<>();
-    /** The peers that each source told of, the oldest first. */
+    /** The peers that each source advertised, the oldest first. */
     private final Map<AddressRange, Set<PeerId>> bySource = new LinkedHashMap<>();
     /** The one known longest first. */
     private final Set<PeerId> reached = new LinkedHashSet<>();
@@ -119,18 +119,18 @@ public final class PeerBook {
      * @throws IllegalArgumentException if a signature is invalid; no honest peer forwards such a record
      */
     boolean learn(PeerRecord record, AddressRange source) {
-        if (!isNews(record)) {
+        if (!isNew(record)) {
             return false;
         }
         // Check the signatures without the lock, because event loops wait for it.
         if (!record.isSignedFor(own.chain(), own.scheme())) {
-            throw new IllegalArgumentException("a peer record with a wrong signature");
+            throw new IllegalArgumentException("invalid signature on a peer record");
         }
         return add(record, source);
     }
 
     /** Whether a record is new. Its signatures are not checked. */
-    synchronized boolean isNews(PeerRecord record) {
+    synchronized boolean isNew(PeerRecord record) {
         Entry known = entries.get(record.peer());
         return !record.peer().equals(own.nodeKey().peerId())
                 && !record.addresses().isEmpty()
@@ -144,7 +144,7 @@ public final class PeerBook {
     }
 
     private synchronized boolean add(PeerRecord record, AddressRange source) {
-        if (!isNews(record)) {
+        if (!isNew(record)) {
             return false; // another thread added it first
         }
         PeerId peer = record.peer();
@@ -175,7 +175,7 @@ public final class PeerBook {
         }
     }
 
-    /** Notes that a peer sent its own record, so that other peers may be told of it. */
+    /** Notes that a peer sent its own record, so that it may be advertised. */
     synchronized void sentByPeer(PeerId peer) {
         Entry entry = entries.get(peer);
         if (entry != null) {
@@ -183,8 +183,8 @@ public final class PeerBook {
         }
     }
 
-    /** Whether others may be told of the peer: a validator, or one to which this node was connected. */
-    private boolean isProven(PeerId peer, Entry entry) {
+    /** Whether the peer may be advertised: a validator, or one to which this node was connected. */
+    private boolean mayAdvertise(PeerId peer, Entry entry) {
         return entry.sentByPeer || isProtected(peer, entry);
     }
 
@@ -270,12 +270,12 @@ public final class PeerBook {
                 .flatMap(peer -> entry(peer).record.addresses().stream())
                 .flatMap(address -> address.ipAddress().stream())
                 .collect(Collectors.toUnmodifiableSet());
-        // The new ones first: a former one needs a place, and must not take that of a new one.
+        // The new ones first: a former one needs a slot, and must not take that of a new one.
         validators.values().forEach(this::updateSources);
         former.forEach(this::updateSources);
     }
 
-    /** The peer with the newer record, of two that one validator vouches for: the validator may have a new node key. */
+    /** The peer with the newer record, of two with the same validator key: the validator may have a new node key. */
     private PeerId newer(PeerId one, PeerId other) {
         return entry(one).record.number() < entry(other).record.number() ? other : one;
     }
@@ -348,7 +348,7 @@ public final class PeerBook {
     synchronized List<PeerRecord> nearest(Hash target, int count) {
         BigInteger wanted = number(target);
         return entries.entrySet().stream()
-                .filter(entry -> isProven(entry.getKey(), entry.getValue()))
+                .filter(entry -> mayAdvertise(entry.getKey(), entry.getValue()))
                 .map(Map.Entry::getValue)
                 .map(entry -> Map.entry(entry.place.xor(wanted), entry.record))
                 .sorted(Map.Entry.comparingByKey())
@@ -365,7 +365,7 @@ public final class PeerBook {
 
     /**
      * Records to send to other peers, in random order: up to {@code ofEach} validators, then as many peers that this
-     * node was connected to. It excludes peers known only by hearsay, so that invented ones do not spread.
+     * node was connected to. It excludes peers known only from third parties, so that fake ones do not spread.
      */
     synchronized List<PeerRecord> sample(int ofEach) {
         List<PeerId> seen = shuffled(entries.entrySet().stream()

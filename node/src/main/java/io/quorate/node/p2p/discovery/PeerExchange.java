@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -23,7 +22,7 @@ import java.util.stream.IntStream;
  * Discovery.
  */
 public final class PeerExchange {
-    private static final int SAMPLE = 31;
+    private static final int SAMPLE_SIZE = 31;
 
     /** Burst of records accepted from one peer. The limit survives reconnections. */
     private static final int RECORDS_BURST = 256;
@@ -31,49 +30,49 @@ public final class PeerExchange {
     private static final Duration RECORD_INTERVAL = Duration.ofMillis(250);
     private static final int MAX_SENDERS = 1_024;
 
-    /** Burst of signatures checked for all strangers together, because anybody can make peer keys. */
+    /** Burst of signatures checked for all untrusted peers together, because anybody can make peer keys. */
     private static final int CHECKS_BURST = 1_024;
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(2);
 
-    /** Burst of strangers' records forwarded to all peers, because any number of strangers may connect. */
+    /** Burst of untrusted peers' records forwarded to all peers, because any number of untrusted peers may connect. */
     private static final int FORWARDS_BURST = 64;
 
     /** A forwarded record costs two of the allowance that this node has at each peer. Most of that must remain. */
     private static final Duration FORWARD_INTERVAL = RECORD_INTERVAL.multipliedBy(8);
 
-    /** Records in an answer to a question. */
-    private static final int NEAREST = 16;
+    /** Records in the response to a lookup. */
+    private static final int LOOKUP_RECORDS = 16;
 
     /** Number of peers to ask at a time. */
-    private static final int QUESTIONS = 3;
+    private static final int LOOKUP_FANOUT = 3;
 
     /**
-     * What to do after records came.
+     * What to send in reaction to a message.
      *
      * @param forward the sender's own record if it is new, for all other peers
-     * @param answer records for the sender, if it asked a question
+     * @param answer records for the sender, if it sent a lookup
      */
     public record Received(List<PeerRecord> forward, List<PeerRecord> answer) {
         private static final Received NOTHING = new Received(List.of(), List.of());
     }
 
     /** The sender of records. */
-    public record Sender(PeerId peer, InetAddress address, boolean stranger) {}
+    public record Sender(PeerId peer, InetAddress address, boolean untrusted) {}
 
     private final OwnRecord own;
     private final PeerBook book;
-    private final Runnable onNews;
+    private final Runnable onChange;
     private final LongSupplier nanoClock;
     private final TokenBucket checks;
     private final TokenBucket forwards;
     private final Map<PeerId, TokenBucket> allowances = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @param onNews run on any thread when the book has something new */
-    public PeerExchange(OwnRecord own, PeerBook book, Runnable onNews, LongSupplier nanoClock) {
+    /** @param onChange run on any thread when the book has something new */
+    public PeerExchange(OwnRecord own, PeerBook book, Runnable onChange, LongSupplier nanoClock) {
         this.own = own;
         this.book = book;
-        this.onNews = onNews;
+        this.onChange = onChange;
         this.nanoClock = nanoClock;
         this.checks = new TokenBucket(CHECKS_BURST, CHECK_INTERVAL, nanoClock);
         this.forwards = new TokenBucket(FORWARDS_BURST, FORWARD_INTERVAL, nanoClock);
@@ -99,13 +98,13 @@ public final class PeerExchange {
         if (!own.current().addresses().isEmpty()) {
             records.add(own.current());
         }
-        records.addAll(book.sample(SAMPLE));
+        records.addAll(book.sample(SAMPLE_SIZE));
         return records;
     }
 
     /**
      * Handles encoded records from a peer. Ignores records over the sender's rate limit; exceeding it is not a fault.
-     * Answers one question.
+     * Answers its lookup.
      *
      * @throws IllegalArgumentException if the bytes are malformed or a signature is invalid
      */
@@ -114,29 +113,26 @@ public final class PeerExchange {
         if (!tryTake(allowance)) {
             return Received.NOTHING;
         }
-        List<PeerRecord> answer = List.of();
+        PeersMessage message = PeersMessage.decode(encoded);
         List<PeerRecord> toForward = new ArrayList<>();
-        boolean news = false;
-        for (PeerRecord record : PeerRecord.decode(encoded)) {
+        boolean changed = false;
+        for (PeerRecord record : message.records()) {
             if (!tryTake(allowance)) {
                 break;
             }
-            Optional<Hash> target = record.target();
-            if (target.isPresent()) {
-                answer = answer.isEmpty() ? answer(target.get(), allowance) : answer;
-                continue;
-            }
             if (isUseful(record, from) && learn(record, from)) {
-                news = true;
-                if (record.peer().equals(from.peer()) && (!from.stranger() || tryTake(forwards))) {
+                changed = true;
+                if (record.peer().equals(from.peer()) && (!from.untrusted() || tryTake(forwards))) {
                     toForward.add(record);
                 }
             }
         }
-        if (news) {
-            onNews.run();
+        if (changed) {
+            onChange.run();
         }
-        return new Received(toForward, answer);
+        return new Received(
+                toForward,
+                message.lookup().map(target -> answer(target, allowance)).orElse(List.of()));
     }
 
     /**
@@ -144,33 +140,33 @@ public final class PeerExchange {
      * ignored if the book has its address or a newer record: it must neither use up the allowance, nor replace a validator's record.
      */
     void receiveLocal(Sender localNetwork, byte[] encoded) {
-        if (!PeerRecord.decode(encoded).stream()
-                .allMatch(record -> book.hasAddresses(record) || !book.isNews(record))) {
+        if (!PeersMessage.decode(encoded).records().stream()
+                .allMatch(record -> book.hasAddresses(record) || !book.isNew(record))) {
             receive(localNetwork, encoded);
         }
     }
 
-    /** An answer costs its asker as much as if it had sent the records. */
+    /** A response costs the requester as much as if it had sent the records. */
     private List<PeerRecord> answer(Hash target, TokenBucket allowance) {
-        for (int i = 0; i < NEAREST; i++) {
+        for (int i = 0; i < LOOKUP_RECORDS; i++) {
             if (!tryTake(allowance)) {
                 return List.of();
             }
         }
-        return book.nearest(target, NEAREST);
+        return book.nearest(target, LOOKUP_RECORDS);
     }
 
     /**
-     * Questions for the addresses of validators, each for another peer; none if all are known.
+     * Lookups of the addresses of validators, each for another peer; none if all are known.
      *
      * @param connected the validators to which this node is connected
      */
-    public List<PeerRecord> questions(Set<PublicKey> connected) {
-        List<Hash> missing = book.missing(connected, QUESTIONS);
+    public List<PeersMessage> lookups(Set<PublicKey> connected) {
+        List<Hash> missing = book.missing(connected, LOOKUP_FANOUT);
         return missing.isEmpty()
                 ? List.of()
-                : IntStream.range(0, QUESTIONS)
-                        .mapToObj(i -> PeerRecord.question(own.current().nodeKey(), missing.get(i % missing.size())))
+                : IntStream.range(0, LOOKUP_FANOUT)
+                        .mapToObj(i -> PeersMessage.lookupOf(missing.get(i % missing.size())))
                         .toList();
     }
 
@@ -184,12 +180,12 @@ public final class PeerExchange {
 
     private boolean learn(PeerRecord record, Sender from) {
         AddressRange range = AddressRange.network(from.address());
-        boolean isNews = book.isNews(record);
-        if (isNews && from.stranger() && !tryTake(checks)) {
+        boolean isNew = book.isNew(record);
+        if (isNew && from.untrusted() && !tryTake(checks)) {
             return false;
         }
-        boolean added = isNews && book.learn(record, range);
-        if (!isNews) {
+        boolean added = isNew && book.learn(record, range);
+        if (!isNew) {
             book.confirm(record.peer(), range);
         }
         if (record.peer().equals(from.peer())) {

@@ -3,22 +3,19 @@ package io.quorate.node.p2p.discovery;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.node.p2p.discovery.PeerBook.Reached;
 import io.quorate.node.p2p.discovery.Reputation.Ban;
-import io.quorate.node.p2p.identity.FrameReader;
 import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.node.p2p.wire.PeerWire;
 import io.quorate.node.transport.AddressRange;
-import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.codec.MessageShape;
+import io.quorate.protocol.codec.MessageShape.Field;
+import io.quorate.protocol.codec.Parsing;
 import io.quorate.protocol.types.ValidatorSet;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,22 +28,34 @@ import org.slf4j.LoggerFactory;
  * bootnode and bans stay in force (network.md, Discovery and Defence). A thread of its own writes changes periodically
  * and on close, so a flood of changes costs one small file per period. A damaged file is ignored and does not prevent a
  * start.
- *
- * <pre>
- *   peers   records, as peers send them
- *   reached count x (length 1 | peer id | length 1 | address range), the one known longest first
- *   bans    count x (length 1 | peer id | banned until, in milliseconds of the wall clock 8 | bans so far 4)
- *           the bits of the last number are inverted if the ban is the operator's
- * </pre>
+ * {@code peer.proto} describes the files.
  */
 public final class PeerFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("quorate.peers");
     private static final Duration INTERVAL = Duration.ofSeconds(5);
-    private static final int STOP_MS = 1_000;
+    private static final int STOP_TIMEOUT_MS = 1_000;
     private static final int MAX_ID_BYTES = 64;
     private static final int MAX_RANGE_BYTES = 64;
     private static final int MAX_RECORDS = PeerBook.MAX_HEARD + PeerBook.MAX_REACHED + ValidatorSet.LIMIT;
-    private static final int BAN_BYTES = 1 + MAX_ID_BYTES + Long.BYTES + Integer.BYTES;
+
+    /** Upper bound of the numbers, tags and lengths of one entry. */
+    private static final int ENTRY_OVERHEAD = 32;
+
+    private static final MessageShape KNOWN =
+            MessageShape.of("list of peers", Field.messages(1, PeerRecord.SHAPE, MAX_RECORDS));
+    private static final MessageShape REACHED = MessageShape.of(
+            "list of peers",
+            Field.messages(
+                    1,
+                    MessageShape.of("peer", Field.bytes(1, MAX_ID_BYTES), Field.bytes(2, MAX_RANGE_BYTES)),
+                    MAX_RECORDS));
+    private static final MessageShape BANS = MessageShape.of(
+            "list of bans",
+            Field.messages(
+                    1,
+                    MessageShape.of(
+                            "ban", Field.bytes(1, MAX_ID_BYTES), Field.number(2), Field.number(3), Field.number(4)),
+                    Reputation.MAX_PEERS));
 
     private final PeerBook book;
     private final Reputation reputation;
@@ -66,8 +75,11 @@ public final class PeerFiles implements AutoCloseable {
         this.peers =
                 new ChecksummedFile(directory.resolve("peers"), "peers", MAX_RECORDS * PeerRecord.MAX_RECORD_BYTES);
         this.reached = new ChecksummedFile(
-                directory.resolve("reached"), "reached", PeerBook.MAX_REACHED * (2 + MAX_ID_BYTES + MAX_RANGE_BYTES));
-        this.bans = new ChecksummedFile(directory.resolve("bans"), "bans", Reputation.MAX_PEERS * BAN_BYTES);
+                directory.resolve("reached"),
+                "reached",
+                PeerBook.MAX_REACHED * (ENTRY_OVERHEAD + MAX_ID_BYTES + MAX_RANGE_BYTES));
+        this.bans = new ChecksummedFile(
+                directory.resolve("bans"), "bans", Reputation.MAX_PEERS * (ENTRY_OVERHEAD + MAX_ID_BYTES));
     }
 
     /** Loads the files into the book and the reputation, and then keeps the files up to date. */
@@ -77,7 +89,9 @@ public final class PeerFiles implements AutoCloseable {
             Files.createDirectories(directory);
         } catch (IOException e) {
             LOG.warn(
-                    "cannot make {} ({}): known peers and bans will be lost when the node stops", directory, reason(e));
+                    "cannot create {} ({}): known peers and bans will be lost when the node stops",
+                    directory,
+                    reason(e));
         }
         files.read(files.peers, "the known peers", files::readPeers);
         files.read(files.reached, "the reached peers", files::readReached);
@@ -92,41 +106,41 @@ public final class PeerFiles implements AutoCloseable {
 
     private interface Reader {
         /** Throws {@link IllegalArgumentException} if the content is malformed. */
-        void read(FrameReader content);
+        void read(byte[] content);
     }
 
     private void read(ChecksummedFile file, String what, Reader reader) {
         try {
             Optional<byte[]> content = file.read();
-            content.ifPresent(bytes -> reader.read(new FrameReader(bytes)));
+            content.ifPresent(reader::read);
         } catch (IOException | IllegalArgumentException e) {
             String why = e instanceof IOException failed ? reason(failed) : String.valueOf(e.getMessage());
             LOG.warn("{} is damaged ({}): starting without {}; the node will replace it", file.path(), why, what);
         }
     }
 
-    private void readPeers(FrameReader content) {
-        while (content.more()) {
-            book.learn(PeerRecord.decode(content), AddressRange.NONE); // checks the signature and the limits
+    private void readPeers(byte[] content) {
+        for (PeerWire.SignedPeerRecord record :
+                Parsing.parse(content, KNOWN, PeerWire.KnownPeers.parser()).getRecordsList()) {
+            book.learn(PeerRecord.fromWire(record), AddressRange.NONE); // checks the signature and the limits
         }
     }
 
-    private void readReached(FrameReader content) {
-        while (content.more()) {
-            PeerId peer = PeerIds.parse(content.text(MAX_ID_BYTES));
-            book.reached(new Reached(peer, new AddressRange(content.text(MAX_RANGE_BYTES))));
+    private void readReached(byte[] content) {
+        for (PeerWire.ReachedPeers.Peer peer :
+                Parsing.parse(content, REACHED, PeerWire.ReachedPeers.parser()).getPeersList()) {
+            book.reached(new Reached(PeerIds.parse(peer.getPeerId()), new AddressRange(peer.getAddressRange())));
         }
     }
 
-    private void readBans(FrameReader content) {
-        List<Ban> kept = new ArrayList<>();
-        while (content.more()) {
-            PeerId peer = PeerIds.parse(content.text(MAX_ID_BYTES));
-            long until = content.int64();
-            int times = content.int32();
-            kept.add(new Ban(peer, until, times < 0 ? ~times : times, times < 0));
-        }
-        reputation.restore(kept);
+    private void readBans(byte[] content) {
+        reputation.restore(Parsing.parse(content, BANS, PeerWire.Bans.parser()).getBansList().stream()
+                .map(ban -> new Ban(
+                        PeerIds.parse(ban.getPeerId()),
+                        ban.getUntil(),
+                        Math.max(0, ban.getCount()),
+                        ban.getByOperator()))
+                .toList());
     }
 
     /** Writes what has changed since the last call. */
@@ -162,34 +176,31 @@ public final class PeerFiles implements AutoCloseable {
     }
 
     private byte[] encodePeers() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        book.records().forEach(record -> out.writeBytes(record.encoded()));
-        return out.toByteArray();
+        PeerWire.KnownPeers.Builder wire = PeerWire.KnownPeers.newBuilder();
+        book.records().forEach(record -> wire.addRecords(record.toWire()));
+        return wire.build().toByteArray();
     }
 
     private byte[] encodeReached() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PeerWire.ReachedPeers.Builder wire = PeerWire.ReachedPeers.newBuilder();
         for (Reached one : book.reached()) {
-            for (String text : List.of(one.peer().text(), one.range().text())) {
-                out.write(text.length());
-                out.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
-            }
+            wire.addPeers(PeerWire.ReachedPeers.Peer.newBuilder()
+                    .setPeerId(one.peer().text())
+                    .setAddressRange(one.range().text()));
         }
-        return out.toByteArray();
+        return wire.build().toByteArray();
     }
 
     private byte[] encodeBans() {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PeerWire.Bans.Builder wire = PeerWire.Bans.newBuilder();
         for (Ban ban : reputation.kept()) {
-            byte[] id = ban.peer().text().getBytes(StandardCharsets.US_ASCII);
-            ByteBuffer entry = ByteBuffer.allocate(1 + id.length + Long.BYTES + Integer.BYTES);
-            entry.put((byte) id.length)
-                    .put(id)
-                    .putLong(ban.untilMillis())
-                    .putInt(ban.byOperator() ? ~ban.times() : ban.times());
-            out.writeBytes(entry.array());
+            wire.addBans(PeerWire.Bans.Ban.newBuilder()
+                    .setPeerId(ban.peer().text())
+                    .setUntil(ban.untilMillis())
+                    .setCount(ban.times())
+                    .setByOperator(ban.byOperator()));
         }
-        return out.toByteArray();
+        return wire.build().toByteArray();
     }
 
     private static String reason(IOException failure) {
@@ -209,7 +220,7 @@ public final class PeerFiles implements AutoCloseable {
         }
         writer.shutdownNow();
         try {
-            if (!writer.awaitTermination(STOP_MS, TimeUnit.MILLISECONDS)) {
+            if (!writer.awaitTermination(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 LOG.warn("still writing known peers and bans: the disk is slow");
                 return;
             }

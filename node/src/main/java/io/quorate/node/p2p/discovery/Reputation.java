@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts peers' faults and bans peers (network.md, Defence). A fault adds points, which halve every ten minutes. At
- * {@link #BAN_AT} points the peer is banned, each time for twice as long. Remembers a limited number of peers, and
+ * Counts peers' faults and bans peers (network.md, Defence). A fault raises the peer's penalty score, which halves every ten minutes. At
+ * {@link #BAN_THRESHOLD} points the peer is banned, each time for twice as long. Remembers a limited number of peers, and
  * first forgets the one whose last fault or ban is oldest, unless the operator has banned it. Thread-safe.
  */
 public final class Reputation {
-    static final int BAN_AT = 100;
+    static final int BAN_THRESHOLD = 100;
     static final int MAX_PEERS = 4_096;
     /** Maximum remaining time of a ban that is restored: the longest ban an operator may impose. */
     private static final Duration MAX_RESTORED = Duration.ofDays(30);
@@ -26,7 +26,7 @@ public final class Reputation {
     private static final double HALF_LIFE_MS = Duration.ofMinutes(10).toMillis();
 
     /**
-     * The part of a peer's reputation that is stored on disk. Points are not stored, because they decay within the
+     * The part of a peer's reputation that is stored on disk. The penalty score is not stored, because it decays within the
      * hour.
      *
      * @param untilMillis end of the ban by the wall clock; may have passed
@@ -35,7 +35,7 @@ public final class Reputation {
     record Ban(PeerId peer, long untilMillis, int times, boolean byOperator) {}
 
     private static final class Standing {
-        private double points;
+        private double penaltyScore;
         private long updatedAt;
         private int bans;
         private boolean byOperator;
@@ -61,11 +61,11 @@ public final class Reputation {
         this.longest = longest;
     }
 
-    private static int points(PeerFault peerFault) {
+    private static int penaltyScore(PeerFault peerFault) {
         return switch (peerFault) {
             case MALFORMED, INVALID_SIGNATURE, INVALID_CERTIFICATE, WRONG_LEADER, FLOOD, REPLAY ->
                 60; // twice within seven minutes
-            case INVALID_BLOCK, INVALID_EVIDENCE, WRONG_CHAIN -> BAN_AT;
+            case INVALID_BLOCK, INVALID_EVIDENCE, WRONG_CHAIN -> BAN_THRESHOLD;
             case UNREQUESTED -> 10;
         };
     }
@@ -81,9 +81,9 @@ public final class Reputation {
         if (now < standing.bannedUntil) {
             return Optional.empty();
         }
-        standing.points = remainingPoints(standing, now) + points(peerFault);
+        standing.penaltyScore = decayedScore(standing, now) + penaltyScore(peerFault);
         standing.updatedAt = now;
-        if (standing.points < BAN_AT) {
+        if (standing.penaltyScore < BAN_THRESHOLD) {
             return Optional.empty();
         }
         long doubled = first.toMillis() << Math.min(standing.bans, MAX_DOUBLINGS);
@@ -92,21 +92,21 @@ public final class Reputation {
                 : longest.toMillis();
         standing.bans++;
         standing.byOperator = false;
-        standing.points = 0;
+        standing.penaltyScore = 0;
         standing.bannedUntil = now + length;
         bans.merge(peerFault, 1L, Long::sum);
         changes++;
         return Optional.of(Duration.ofMillis(length));
     }
 
-    private static double remainingPoints(Standing standing, long now) {
-        return standing.points * Math.pow(0.5, (now - standing.updatedAt) / HALF_LIFE_MS);
+    private static double decayedScore(Standing standing, long now) {
+        return standing.penaltyScore * Math.pow(0.5, (now - standing.updatedAt) / HALF_LIFE_MS);
     }
 
-    /** A peer's current points, rounded. */
-    public synchronized int points(PeerId peer) {
+    /** A peer's current penalty score, rounded. */
+    public synchronized int penaltyScore(PeerId peer) {
         Standing standing = standings.get(peer);
-        return standing == null ? 0 : (int) Math.round(remainingPoints(standing, clock.millis()));
+        return standing == null ? 0 : (int) Math.round(decayedScore(standing, clock.millis()));
     }
 
     /** Bans a peer from now on for this time, at the operator's request. */
@@ -168,7 +168,7 @@ public final class Reputation {
             standing.updatedAt = now;
         }
         if (standings.size() >= MAX_PEERS) {
-            // Keys are free. Their faults must not push out a ban of the operator.
+            // Peer ids cost nothing, so their faults must not evict a ban of the operator.
             standings.remove(standings.entrySet().stream()
                     .filter(one -> !one.getValue().byOperator || one.getValue().bannedUntil <= now)
                     .findFirst()

@@ -1,5 +1,5 @@
 /**
- * Which peers there are: signed records of their addresses, which peers exchange, and faults, which lead to bans. Both
+ * Peer discovery and reputation: signed records of their addresses, which peers exchange, and faults, which lead to bans. Both
  * are stored on disk. May depend on {@code p2p.identity} and {@code node.transport}.
  */
 @org.jspecify.annotations.NullMarked

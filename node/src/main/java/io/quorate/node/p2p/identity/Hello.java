@@ -1,26 +1,27 @@
 package io.quorate.node.p2p.identity;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.p2p.wire.PeerWire;
+import io.quorate.protocol.codec.MessageShape;
+import io.quorate.protocol.codec.MessageShape.Field;
+import io.quorate.protocol.codec.Parsing;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.PeerId;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The first frame of each side, big-endian. The version will always come first, so that any two versions can recognize
- * each other:
+ * The first frame of each side: the {@code Hello} of {@code peer.proto}.
  *
- * <pre>
- *   version 4 | chain id 32 | instance 8 | listen port 2 | software 1+n | name 1+n | validator key 2+n | proof 2+n
- * </pre>
- *
- * @param version of the wire protocol
  * @param chain the hash of the genesis
  * @param instance random number of this start of the node: distinguishes a restarted peer from a second connection
  * @param listenPort port on which the node accepts connections, 1 to 65535
@@ -29,46 +30,65 @@ import java.util.Optional;
  * @param validator proof of the validator that the node runs, if any
  */
 public record Hello(
-        int version,
         ChainId chain,
         long instance,
         int listenPort,
         String software,
         String name,
         Optional<ValidatorProof> validator) {
-    static final int VERSION = 5;
+    static final int VERSION = 1;
     static final int MAX_TEXT = 64;
-    public static final int MAX_BYTES =
-            4 + Hash.SIZE + 8 + 2 + 2 * (1 + MAX_TEXT) + 4 + PublicKey.MAX_BYTES + Signature.MAX_BYTES;
 
+    /** Maximum encoded length; 128 bytes cover the chain id, numbers, tags and lengths. */
+    public static final int MAX_BYTES = 128 + 2 * MAX_TEXT + ValidatorProof.MAX_BYTES;
+
+    private static final int MAX_PORT = 65_535;
+    private static final int VERSION_TAG =
+            PeerWire.Hello.PROTOCOL_VERSION_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
+    private static final MessageShape SHAPE = MessageShape.of(
+            "hello",
+            Field.number(1),
+            Field.bytes(2, Hash.SIZE),
+            Field.number(3),
+            Field.number(4),
+            Field.bytes(5, MAX_TEXT),
+            Field.bytes(6, MAX_TEXT),
+            Field.message(7, ValidatorProof.SHAPE));
     private static final byte[] DOMAIN = "quorate.validator.peer.v1\0".getBytes(StandardCharsets.US_ASCII);
 
     /** A validator's statement that it runs at a peer: its signature over domain tag, chain id and peer id. */
     public record ValidatorProof(PublicKey key, Signature signature) {
-        public static final int MAX_BYTES = 2 * Short.BYTES + PublicKey.MAX_BYTES + Signature.MAX_BYTES;
+        /** Maximum encoded length: each field has 3 bytes of tag and length. */
+        public static final int MAX_BYTES = 2 * 3 + PublicKey.MAX_BYTES + Signature.MAX_BYTES;
+
+        public static final MessageShape SHAPE = MessageShape.of(
+                "validator proof", Field.bytes(1, PublicKey.MAX_BYTES), Field.bytes(2, Signature.MAX_BYTES));
 
         static ValidatorProof sign(Signer validator, ChainId chain, PeerId peer) {
             return new ValidatorProof(validator.publicKey(), validator.sign(signedBytes(chain, peer)));
         }
 
-        public boolean vouchesFor(PeerId peer, ChainId chain, SignatureScheme scheme) {
+        public boolean verifies(PeerId peer, ChainId chain, SignatureScheme scheme) {
             return scheme.verify(key, signedBytes(chain, peer), signature);
         }
 
-        public void encode(ByteBuffer out) {
-            for (byte[] field : List.of(key.toBytes(), signature.toBytes())) {
-                out.putShort((short) field.length).put(field);
-            }
+        public PeerWire.ValidatorProof toWire() {
+            return PeerWire.ValidatorProof.newBuilder()
+                    .setKey(ByteString.copyFrom(key.toBytes()))
+                    .setSignature(ByteString.copyFrom(signature.toBytes()))
+                    .build();
         }
 
-        public static ValidatorProof decode(FrameReader in) {
-            return new ValidatorProof(PublicKey.of(in.bytes(in.uint16())), Signature.of(in.bytes(in.uint16())));
+        /** Throws {@link IllegalArgumentException} if the key or the signature is missing. */
+        public static ValidatorProof fromWire(PeerWire.ValidatorProof wire) {
+            return new ValidatorProof(
+                    PublicKey.of(wire.getKey().toByteArray()),
+                    Signature.of(wire.getSignature().toByteArray()));
         }
     }
 
     public static Hello of(Identity own, long instance, int listenPort, String software, String name) {
         return new Hello(
-                VERSION,
                 own.chain(),
                 instance,
                 listenPort,
@@ -79,20 +99,14 @@ public record Hello(
 
     /** Why this node must refuse the sender of this hello; empty if it need not. */
     public Optional<Refusal> refusal(Identity own, PeerId peer) {
-        if (version != VERSION) {
-            return Optional.of(
-                    new Refusal(Refusal.Cause.VERSION, "protocol version " + version + " meets version " + VERSION));
-        }
         if (!chain.equals(own.chain())) {
-            return Optional.of(
-                    new Refusal(
-                            Refusal.Cause.CHAIN,
-                            "these are different chains: the refused node has genesis " + chain.shortHex()
-                                    + ", the other genesis " + own.chain().shortHex()
-                                    + ". Genesis files must be equal to the byte: compare sha256sum; a restarted chain has a new one"));
+            return Optional.of(Refusal.of(
+                    Refusal.Cause.CHAIN,
+                    "The peer has genesis " + chain.shortHex() + ", this node genesis "
+                            + own.chain().shortHex() + ": compare the genesis files; a restarted chain has a new one"));
         }
-        if (validator.isPresent() && !validator.get().vouchesFor(peer, chain, own.scheme())) {
-            return Optional.of(new Refusal(Refusal.Cause.OTHER, "the validator key does not vouch for the peer id"));
+        if (validator.isPresent() && !validator.get().verifies(peer, chain, own.scheme())) {
+            return Optional.of(Refusal.of(Refusal.Cause.INVALID_PROOF));
         }
         return Optional.empty();
     }
@@ -107,46 +121,54 @@ public record Hello(
     }
 
     public byte[] encode() {
-        ByteBuffer out = ByteBuffer.allocate(MAX_BYTES);
-        out.putInt(version).put(chain.hash().toBytes()).putLong(instance).putShort((short) listenPort);
-        putText(out, software);
-        putText(out, name);
-        validator.ifPresentOrElse(proof -> proof.encode(out), () -> out.putInt(0)); // two empty fields
-        byte[] bytes = new byte[out.position()];
-        out.flip().get(bytes);
-        return bytes;
+        PeerWire.Hello.Builder wire = PeerWire.Hello.newBuilder()
+                .setProtocolVersion(VERSION)
+                .setChainId(ByteString.copyFrom(chain.hash().toBytes()))
+                .setInstance(instance)
+                .setListenPort(listenPort)
+                .setSoftware(software)
+                .setName(name);
+        validator.ifPresent(proof -> wire.setValidator(proof.toWire()));
+        return wire.build().toByteArray();
     }
 
-    private static void putText(ByteBuffer out, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-        out.put((byte) bytes.length).put(bytes);
+    /** The refusal for an encoded hello that does not begin with this protocol version; empty if it does. */
+    public static Optional<Refusal> versionRefusal(byte[] bytes) {
+        long version = version(bytes);
+        return version == VERSION
+                ? Optional.empty()
+                : Optional.of(Refusal.of(
+                        Refusal.Cause.VERSION,
+                        "The peer uses " + (version == 0 ? "an unknown handshake format" : "version " + version)
+                                + ", this node version " + VERSION + ": run the same release of quorate on both"));
+    }
+
+    /** 0 if the bytes do not begin with a version. */
+    private static long version(byte[] bytes) {
+        CodedInputStream in = CodedInputStream.newInstance(bytes);
+        try {
+            return in.readTag() == VERSION_TAG ? Integer.toUnsignedLong(in.readUInt32()) : 0;
+        } catch (IOException e) {
+            return 0;
+        }
     }
 
     /**
-     * Reads a hello. If it has another version, reads only version and chain.
+     * Decodes a hello that has no {@link #versionRefusal}.
      *
      * @throws IllegalArgumentException with a reason, if the bytes are malformed
      */
     public static Hello decode(byte[] bytes) {
-        FrameReader in = new FrameReader(bytes);
-        int version = in.int32();
-        ChainId chain = new ChainId(Hash.of(in.bytes(Hash.SIZE)));
-        if (version != VERSION) {
-            return new Hello(version, chain, 0, 0, "", "", Optional.empty());
+        PeerWire.Hello wire = Parsing.parse(bytes, SHAPE, PeerWire.Hello.parser());
+        if (wire.getListenPort() < 1 || wire.getListenPort() > MAX_PORT) {
+            throw new IllegalArgumentException("invalid listen port in a hello");
         }
-        long instance = in.int64();
-        int port = in.uint16();
-        String software = in.text(MAX_TEXT);
-        String name = in.text(MAX_TEXT);
-        byte[] key = in.bytes(in.uint16());
-        byte[] signature = in.bytes(in.uint16());
-        in.end();
-        if ((key.length == 0) != (signature.length == 0)) {
-            throw new IllegalArgumentException("a validator key without its proof");
-        }
-        Optional<ValidatorProof> proof = key.length == 0
-                ? Optional.empty()
-                : Optional.of(new ValidatorProof(PublicKey.of(key), Signature.of(signature)));
-        return new Hello(version, chain, instance, port, software, name, proof);
+        return new Hello(
+                new ChainId(Hash.of(wire.getChainId().toByteArray())),
+                wire.getInstance(),
+                wire.getListenPort(),
+                PrintableText.printable(wire.getSoftware(), MAX_TEXT),
+                PrintableText.printable(wire.getName(), MAX_TEXT),
+                wire.hasValidator() ? Optional.of(ValidatorProof.fromWire(wire.getValidator())) : Optional.empty());
     }
 }

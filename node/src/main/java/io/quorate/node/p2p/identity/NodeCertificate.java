@@ -46,8 +46,7 @@ import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
  *   extension = node public key 32 | node signature 64 over ("quorate.node.tls.v1\0" | SubjectPublicKeyInfo)
  * </pre>
  *
- * <p>In TLS 1.3 the peer signs the session's transcript with the certificate's key, and the node key vouches for that
- * key. So a completed session proves the peer's node key. Names and dates in the certificate are ignored.
+ * <p>In TLS 1.3 the peer signs the session's transcript with the certificate's key, and the node key signs that key. So a completed session proves the peer's node key. Names and dates in the certificate are ignored.
  */
 public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate) {
     /** An object identifier derived from a random UUID (ITU-T X.667), so it is unique. */
@@ -63,7 +62,7 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
     private static final String CURVE = "secp256r1";
     private static final String NAME = "CN=quorate";
     /** RFC 5280, 4.1.2.5: no well-defined end. */
-    private static final String NO_END = "99991231235959Z";
+    private static final String NO_EXPIRY = "99991231235959Z";
 
     /** Creates a certificate for the lifetime of this process. */
     public static NodeCertificate of(NodeKey nodeKey) {
@@ -99,7 +98,7 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
             generator.setIssuer(new X500Name(NAME));
             generator.setSubject(new X500Name(NAME));
             generator.setStartDate(new Time(new DERUTCTime("700101000000Z")));
-            generator.setEndDate(new Time(new DERGeneralizedTime(NO_END)));
+            generator.setEndDate(new Time(new DERGeneralizedTime(NO_EXPIRY)));
             generator.setSubjectPublicKeyInfo(
                     SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()));
             generator.setExtensions(
@@ -113,14 +112,14 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
             return new NodeCertificate(pair.getPrivate(), (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der)));
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("no certificate could be made", e);
+            throw new IllegalStateException("cannot create a certificate", e);
         }
     }
 
     /**
      * The peer id that a certificate proves, given that TLS 1.3 has proven the possession of the certificate's key.
      *
-     * @throws CertificateException with a reason, if the node key does not vouch for the certificate
+     * @throws CertificateException with a reason, if the node key has not signed the certificate's key
      */
     static PeerId peerOf(X509Certificate[] chain) throws CertificateException {
         if (chain.length != 1) {
@@ -143,7 +142,7 @@ public record NodeCertificate(PrivateKey privateKey, X509Certificate certificate
         PublicKey nodeKey = PublicKey.of(Arrays.copyOf(value, KEY_BYTES));
         Signature signature = Signature.of(Arrays.copyOfRange(value, KEY_BYTES, value.length));
         if (!SignatureSchemes.ed25519().verify(nodeKey, signedBytes(key.getEncoded()), signature)) {
-            throw new CertificateException("the node key in the certificate does not vouch for it");
+            throw new CertificateException("invalid node key signature in the certificate");
         }
         return PeerIds.of(nodeKey);
     }

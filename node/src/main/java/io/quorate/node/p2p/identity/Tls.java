@@ -39,7 +39,7 @@ public record Tls(SslContext client, SslContext server) {
                     .sslProvider(provider)
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
-                    .trustManager(new VouchedFor())
+                    .trustManager(new NodeTrustManager())
                     .endpointIdentificationAlgorithm(null) // the peer's key identifies it, not its host name
                     .build();
             SslContext server = SslContextBuilder.forServer(own.privateKey(), own.certificate())
@@ -47,7 +47,7 @@ public record Tls(SslContext client, SslContext server) {
                     .option(OpenSslContextOption.MAX_CERTIFICATE_LIST_BYTES, MAX_CHAIN_BYTES)
                     .protocols(VERSION)
                     .clientAuth(ClientAuth.REQUIRE)
-                    .trustManager(new VouchedFor())
+                    .trustManager(new NodeTrustManager())
                     .build();
             return new Tls(client, server);
         } catch (SSLException e) {
@@ -90,8 +90,8 @@ public record Tls(SslContext client, SslContext server) {
         }
     }
 
-    /** Accepts certificates for which a node key vouches. The handshake checks whether it is the expected node. */
-    private static final class VouchedFor extends X509ExtendedTrustManager {
+    /** Accepts certificates whose key a node key has signed. The handshake checks whether it is the expected node. */
+    private static final class NodeTrustManager extends X509ExtendedTrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
             NodeCertificate.peerOf(chain);

@@ -35,7 +35,7 @@ class FrameDecoderTest {
     void aLongCertificateIsPassedOnInChunksWhileItArrives() {
         decoder.open();
         ByteBuf allButOneByte = Frame.header(channel.alloc(), FrameKind.MESSAGE, LONG)
-                .writeByte(MessageKind.CERTIFY.firstByte())
+                .writeByte(MessageKind.CERTIFICATE.firstByte())
                 .writeZero(LONG - 2);
 
         for (Frame frame : frames(allButOneByte)) {

@@ -84,7 +84,7 @@ class PartialMessagesTest {
     }
 
     private void fill(Reassembly reassembly, int upTo) {
-        ByteBuf first = Unpooled.buffer().writeInt(LONG).writeByte(MessageKind.DELIVER.firstByte());
+        ByteBuf first = Unpooled.buffer().writeInt(LONG).writeByte(MessageKind.BLOCK_RESPONSE.firstByte());
         assertThat(reassembly.begin(first.writeZero(Frame.CHUNK_BYTES - 1))).isEmpty();
         fillFrom(reassembly, Frame.CHUNK_BYTES, upTo);
     }

@@ -43,7 +43,7 @@ class LookUpTest {
         private final InetSocketAddress listen;
         private final PeerBook book;
         private final PeerExchange exchange;
-        private final boolean liar;
+        private final boolean byzantine;
         private final Set<Node> peers = new LinkedHashSet<>();
 
         private Node(int number) {
@@ -52,7 +52,7 @@ class LookUpTest {
             this.book = new PeerBook(identity, random);
             OwnRecord own = new OwnRecord(identity, listen, List.of(), false);
             this.exchange = new PeerExchange(own, book, () -> {}, () -> nanos);
-            this.liar = number % 5 == 0;
+            this.byzantine = number % 5 == 0;
         }
 
         private Optional<PublicKey> validator() {
@@ -60,21 +60,25 @@ class LookUpTest {
         }
 
         private PeerExchange.Received receive(Node from, List<PeerRecord> records) {
+            return receive(from, PeersMessage.of(records));
+        }
+
+        private PeerExchange.Received receive(Node from, PeersMessage message) {
             PeerExchange.Sender sender = new PeerExchange.Sender(
                     from.identity.nodeKey().peerId(),
                     from.listen.getAddress(),
                     from.validator().isEmpty());
-            return exchange.receive(sender, PeerRecord.encode(records));
+            return exchange.receive(sender, message.encode());
         }
 
         private void ask() {
             List<Node> asked = new ArrayList<>(peers);
             Set<PublicKey> connected =
                     peers.stream().flatMap(peer -> peer.validator().stream()).collect(Collectors.toSet());
-            for (PeerRecord question : exchange.questions(connected)) {
+            for (PeersMessage lookup : exchange.lookups(connected)) {
                 Node peer = asked.remove(random.nextInt(asked.size()));
-                List<PeerRecord> answer = peer.receive(this, List.of(question)).answer();
-                receive(peer, peer.liar ? invented : answer);
+                List<PeerRecord> answer = peer.receive(this, lookup).answer();
+                receive(peer, peer.byzantine ? invented : answer);
             }
         }
     }
@@ -115,9 +119,10 @@ class LookUpTest {
 
         int seconds = 0;
         while (nodes.stream()
-                .anyMatch(node -> !node.liar && !node.book.missing(Set.of(), 1).isEmpty())) {
+                .anyMatch(node ->
+                        !node.byzantine && !node.book.missing(Set.of(), 1).isEmpty())) {
             nanos += TimeUnit.SECONDS.toNanos(1);
-            nodes.stream().filter(node -> !node.liar).forEach(Node::ask);
+            nodes.stream().filter(node -> !node.byzantine).forEach(Node::ask);
             seconds++;
             assertThat(seconds).isLessThan(15);
         }

@@ -130,7 +130,9 @@ class MulticastDnsTest {
         OwnRecord own = new OwnRecord(TestPeer.identity(1), new InetSocketAddress(longest, 65_535), List.of(), false);
 
         assertThat(MulticastDnsMain.RECORD_KEY + "="
-                        + Base64.getEncoder().encodeToString(own.at(longest).encoded()))
+                        + Base64.getEncoder()
+                                .encodeToString(PeersMessage.of(List.of(own.at(longest)))
+                                        .encode()))
                 .hasSizeLessThanOrEqualTo(255);
     }
 
@@ -165,8 +167,10 @@ class MulticastDnsTest {
     private static List<DNSRecord> announcement(ChainId chain, NodeKey key) {
         Identity invented = new Identity(key, chain, SignatureSchemes.ed25519(), Optional.empty());
         PeerRecord record = PeerRecord.sign(invented, 1, List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/9")));
-        byte[] text = ByteWrangler.textFromProperties(
-                Map.of(MulticastDnsMain.RECORD_KEY, Base64.getEncoder().encodeToString(record.encoded())));
+        byte[] text = ByteWrangler.textFromProperties(Map.of(
+                MulticastDnsMain.RECORD_KEY,
+                Base64.getEncoder()
+                        .encodeToString(PeersMessage.of(List.of(record)).encode())));
         String service = MulticastDns.service(chain);
         String name = key.peerId() + "." + service;
         HostInfo host = HostInfo.newHostInfo(InetAddress.getLoopbackAddress(), null, "stranger");

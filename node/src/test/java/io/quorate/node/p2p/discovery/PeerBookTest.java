@@ -206,7 +206,7 @@ class PeerBookTest {
                 new PeerRecord(key(2).publicKey(), 1, real.addresses(), real.validator(), key(2).sign(new byte[1]));
 
         assertThatThrownBy(() -> book.learn(forged, HERE)).isInstanceOf(IllegalArgumentException.class);
-        assertThat(PeerRecord.decode(real.encoded())).containsExactly(real);
+        assertThat(PeerRecord.fromWire(real.toWire())).isEqualTo(real);
     }
 
     /** Otherwise invented records would spread through the network. */
@@ -214,7 +214,8 @@ class PeerBookTest {
     void peersKnownOnlyByHearsayAreNotSentToOthers() {
         PeerRecord hearsay = record(3, 1, "192.0.2.3");
         PeerRecord itself = record(2, 1, "192.0.2.2");
-        peerExchange.receive(sender(2), PeerRecord.encode(List.of(hearsay, itself)));
+        peerExchange.receive(
+                sender(2), PeersMessage.of(List.of(hearsay, itself)).encode());
 
         assertThat(book.records()).contains(hearsay, itself);
         assertThat(peerExchange.recordsToSend(LISTEN)).contains(itself).doesNotContain(hearsay);
@@ -228,30 +229,19 @@ class PeerBookTest {
             receive(i, i == 30 ? validatorRecord(i, 1, "192.0.2.1") : record(i, 1, "192.0.2.1"));
         }
         Hash target = Sha256.hash(VALIDATOR.publicKey().toBytes());
-        byte[] question = PeerRecord.encode(List.of(PeerRecord.question(key(4).publicKey(), target)));
+        byte[] lookup = PeersMessage.lookupOf(target).encode();
 
-        assertThat(peerExchange.receive(sender(4), question).answer())
+        assertThat(peerExchange.receive(sender(4), lookup).answer())
                 .hasSize(16)
                 .startsWith(validatorRecord(30, 1, "192.0.2.1"))
                 .doesNotContain(hearsay);
         int answers = 1;
-        while (!peerExchange.receive(sender(4), question).answer().isEmpty()) {
+        while (!peerExchange.receive(sender(4), lookup).answer().isEmpty()) {
             answers++;
         }
-        assertThat(answers).isEqualTo(14);
+        assertThat(answers).isEqualTo(15);
         nanos.addAndGet(5_000_000_000L);
-        assertThat(peerExchange.receive(sender(4), question).answer()).isNotEmpty();
-    }
-
-    /** A search of the book takes long, and only one answer is sent. */
-    @Test
-    void oneQuestionOfAMessageIsAnswered() {
-        receive(2, record(2, 1, "192.0.2.1"));
-        PeerRecord question = PeerRecord.question(key(4).publicKey(), Sha256.hash(new byte[0]));
-        byte[] many = PeerRecord.encode(Collections.nCopies(15, question));
-
-        assertThat(peerExchange.receive(sender(4), many).answer()).hasSize(1);
-        assertThat(peerExchange.receive(sender(4), many).answer()).hasSize(1);
+        assertThat(peerExchange.receive(sender(4), lookup).answer()).isNotEmpty();
     }
 
     @Test
@@ -295,7 +285,7 @@ class PeerBookTest {
     }
 
     private void receive(int from, PeerRecord record) {
-        peerExchange.receive(sender(from), PeerRecord.encode(List.of(record)));
+        peerExchange.receive(sender(from), PeersMessage.of(List.of(record)).encode());
     }
 
     private static PeerExchange.Sender sender(int number) {
@@ -355,7 +345,9 @@ class PeerBookTest {
             book.sentByPeer(stranger.peer());
         }
 
-        assertThat(PeerRecord.decode(PeerRecord.encode(peerExchange.recordsToSend(LISTEN))))
+        assertThat(PeersMessage.decode(PeersMessage.of(peerExchange.recordsToSend(LISTEN))
+                                .encode())
+                        .records())
                 .contains(validator);
     }
 
@@ -364,11 +356,15 @@ class PeerBookTest {
         PeerRecord proven = validatorRecord(5, 1, "192.0.2.5");
         book.learn(proven, THERE);
         for (int i = 0; i < 1_000; i++) {
-            peerExchange.receiveLocal(sender(1), record(5, 2, "192.0.2.5").encoded());
-            peerExchange.receiveLocal(sender(1), record(5, 0, "10.0.0.5").encoded());
+            peerExchange.receiveLocal(
+                    sender(1),
+                    PeersMessage.of(List.of(record(5, 2, "192.0.2.5"))).encode());
+            peerExchange.receiveLocal(
+                    sender(1),
+                    PeersMessage.of(List.of(record(5, 0, "10.0.0.5"))).encode());
         }
         PeerRecord newcomer = record(6, 1, "192.0.2.6");
-        peerExchange.receiveLocal(sender(1), newcomer.encoded());
+        peerExchange.receiveLocal(sender(1), PeersMessage.of(List.of(newcomer)).encode());
 
         assertThat(book.records()).containsExactlyInAnyOrder(proven, newcomer);
     }

@@ -11,6 +11,7 @@ import io.quorate.node.p2p.TestPeer.Event;
 import io.quorate.node.p2p.identity.Identity;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.NodeKey;
+import io.quorate.node.p2p.wire.PeerWire;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.protocol.types.ChainId;
@@ -19,9 +20,11 @@ import io.quorate.protocol.types.PeerId;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -194,8 +197,11 @@ class PeerFilesTest {
 
     @Test
     void recordsOfAnotherChainAreIgnored() throws IOException {
-        byte[] other = record(2, new ChainId(Sha256.hash(new byte[] {9})), "/ip4/127.0.0.1/tcp/1")
-                .encoded();
+        byte[] other = PeerWire.KnownPeers.newBuilder()
+                .addRecords(record(2, new ChainId(Sha256.hash(new byte[] {9})), "/ip4/127.0.0.1/tcp/1")
+                        .toWire())
+                .build()
+                .toByteArray();
         new ChecksummedFile(directory.resolve("peers"), "peers", 10_000).write(other);
         try (Run run = new Run()) {
             assertThat(run.book.size()).isZero();
@@ -290,6 +296,18 @@ class PeerFilesTest {
                             .withReserved(List.of(bob.address()), false))) {
                 alice.awaitConnected(bob);
             }
+        }
+    }
+
+    @Test
+    void theBansFileHasFixedBytes() throws IOException {
+        String id = HexFormat.of().formatHex(BOB.text().getBytes(StandardCharsets.US_ASCII));
+        new ChecksummedFile(directory.resolve("bans"), "bans", 100)
+                .write(HexFormat.of().parseHex("0a44" + "0a34" + id + "10ffffffffffffffff3f" + "1803" + "2001"));
+        try (Run run = new Run()) {
+            assertThat(run.reputation.kept())
+                    .extracting(ban -> ban.peer() + " " + ban.times() + " " + ban.byOperator())
+                    .containsExactly(BOB + " 3 true");
         }
     }
 }

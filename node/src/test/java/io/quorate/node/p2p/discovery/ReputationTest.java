@@ -18,22 +18,22 @@ class ReputationTest {
 
     @Test
     void pointsHalveEveryTenMinutes() {
-        assertThat(reputation.points(BOB)).isZero();
+        assertThat(reputation.penaltyScore(BOB)).isZero();
         assertThat(reputation.penalize(BOB, PeerFault.MALFORMED)).isEmpty();
-        assertThat(reputation.points(BOB)).isEqualTo(60);
+        assertThat(reputation.penaltyScore(BOB)).isEqualTo(60);
         clock.advance(Duration.ofMinutes(10));
-        assertThat(reputation.points(BOB)).isEqualTo(30);
+        assertThat(reputation.penaltyScore(BOB)).isEqualTo(30);
         assertThat(reputation.penalize(BOB, PeerFault.UNREQUESTED)).isEmpty();
-        assertThat(reputation.points(BOB)).isEqualTo(40);
+        assertThat(reputation.penaltyScore(BOB)).isEqualTo(40);
         clock.advance(Duration.ofMinutes(20));
-        assertThat(reputation.points(BOB)).isEqualTo(10);
+        assertThat(reputation.penaltyScore(BOB)).isEqualTo(10);
     }
 
     @Test
     void aBanClearsThePoints() {
         assertThat(reputation.penalize(BOB, PeerFault.WRONG_CHAIN)).isPresent();
         assertThat(reputation.banned(BOB)).isPresent();
-        assertThat(reputation.points(BOB)).isZero();
+        assertThat(reputation.penaltyScore(BOB)).isZero();
     }
 
     @Test
@@ -42,10 +42,10 @@ class ReputationTest {
         for (int other = 1; other < Reputation.MAX_PEERS; other++) {
             reputation.penalize(new PeerId("12D3other" + other), PeerFault.MALFORMED);
         }
-        assertThat(reputation.points(BOB)).isEqualTo(60);
+        assertThat(reputation.penaltyScore(BOB)).isEqualTo(60);
         reputation.penalize(new PeerId("12D3last"), PeerFault.MALFORMED);
-        assertThat(reputation.points(BOB)).isZero();
-        assertThat(reputation.points(new PeerId("12D3other1"))).isEqualTo(60);
+        assertThat(reputation.penaltyScore(BOB)).isZero();
+        assertThat(reputation.penaltyScore(new PeerId("12D3other1"))).isEqualTo(60);
     }
 
     @Test

@@ -1,0 +1,195 @@
+package io.quorate.protocol.codec;
+
+import com.google.protobuf.WireFormat;
+import io.quorate.protocol.codec.MessageShape.Field;
+import io.quorate.protocol.codec.SnapshotContent.None;
+import io.quorate.protocol.codec.SnapshotContent.Offer;
+import io.quorate.protocol.codec.SnapshotContent.Part;
+import io.quorate.protocol.codec.SnapshotContent.Query;
+import io.quorate.protocol.codec.SnapshotContent.Reply;
+import io.quorate.protocol.codec.SnapshotContent.Request;
+import io.quorate.protocol.codec.SnapshotContent.TrustedHeader;
+import io.quorate.protocol.codec.wire.SnapshotWire.Snapshot;
+import io.quorate.protocol.port.StateEntry;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Message.SnapshotMessage;
+import io.quorate.protocol.types.Receipt;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Converts {@link SnapshotContent} to Protobuf and back. */
+final class SnapshotCodec {
+    /** Keys are distinct, so too few are shorter than three bytes to fill a part with more entries than this. */
+    private static final int MAX_ENTRIES = SnapshotContent.PART_BYTES / 2;
+
+    private static final MessageShape SHAPE = shape(Limits.WIDEST.schema());
+
+    private SnapshotCodec() {}
+
+    private static MessageShape shape(Schema schema) {
+        Field height = Field.number(1);
+        Field start = Field.bytes(2, StateKey.MAX_BYTES);
+        MessageShape query = MessageShape.of(
+                "snapshot query", height, Field.number(2), Field.number(3), Field.number(4), Field.number(5));
+        MessageShape offer = MessageShape.of(
+                "snapshot offer",
+                Field.message(1, schema.steps(), Receipt.MAX_BYTES),
+                Field.message(2, schema.block()),
+                Field.message(3, schema.validatorSet()));
+        MessageShape trusted = MessageShape.of(
+                "trusted header", Field.bytes(1, BlockHeader.BYTES), Field.message(2, schema.validatorSet()));
+        MessageShape reply = MessageShape.of(
+                "snapshot reply",
+                height,
+                Field.number(2),
+                Field.message(3, offer),
+                Field.message(4, trusted),
+                Field.message(5, schema.steps(), Receipt.MAX_BYTES));
+        MessageShape request = MessageShape.of("snapshot request", height, start, Field.bytes(3, StateKey.MAX_BYTES));
+        MessageShape entry = MessageShape.of(
+                "state entry", Field.bytes(1, StateKey.MAX_BYTES), Field.bytes(2, SnapshotMessage.MAX_BYTES));
+        MessageShape part =
+                MessageShape.of("snapshot part", height, start, Field.number(3), Field.messages(4, entry, MAX_ENTRIES));
+        return MessageShape.of(
+                "snapshot message",
+                Field.message(1, query),
+                Field.message(2, reply),
+                Field.message(3, request),
+                Field.message(4, part),
+                Field.message(5, MessageShape.of("missing snapshot", height)));
+    }
+
+    static boolean isQueryOrRequest(byte firstByte) {
+        int field = WireFormat.getTagFieldNumber(firstByte);
+        return field == Snapshot.QUERY_FIELD_NUMBER || field == Snapshot.REQUEST_FIELD_NUMBER;
+    }
+
+    static byte[] encode(SnapshotContent content) {
+        Snapshot.Builder wire = Snapshot.newBuilder();
+        if (content instanceof Query query) {
+            wire.setQuery(Snapshot.Query.newBuilder()
+                    .setHead(query.head().number())
+                    .setEpoch(query.epoch().number())
+                    .setTrusted(query.trusted().number())
+                    .setStaged(query.staged().number())
+                    .setBootstrap(query.bootstrap()));
+        } else if (content instanceof Reply reply) {
+            wire.setReply(toWire(reply));
+        } else if (content instanceof Request request) {
+            wire.setRequest(Snapshot.Request.newBuilder()
+                    .setHeight(request.height().number())
+                    .setStart(ToWire.shared(request.from()))
+                    .setEnd(ToWire.shared(request.to())));
+        } else if (content instanceof Part part) {
+            wire.setPart(toWire(part));
+        } else if (content instanceof None none) {
+            wire.setNone(
+                    Snapshot.Unavailable.newBuilder().setHeight(none.height().number()));
+        }
+        return wire.build().toByteArray();
+    }
+
+    private static Snapshot.Reply toWire(Reply reply) {
+        Snapshot.Reply.Builder wire = Snapshot.Reply.newBuilder()
+                .setOldest(reply.oldest().number())
+                .setHead(reply.head().number());
+        reply.offer()
+                .ifPresent(offer -> wire.setOffer(Snapshot.Offer.newBuilder()
+                        .setPath(ReceiptForm.toWire(offer.path()))
+                        .setBlock(ToWire.block(offer.block()))
+                        .setNextSet(ToWire.validatorSet(offer.set()))));
+        reply.trusted()
+                .ifPresent(trusted -> wire.setTrusted(Snapshot.TrustedHeader.newBuilder()
+                        .setHeader(ToWire.shared(trusted.header().toBytes()))
+                        .setNextSet(ToWire.validatorSet(trusted.next()))));
+        if (!reply.link().isEmpty()) {
+            wire.setLink(ReceiptForm.toWire(reply.link()));
+        }
+        return wire.build();
+    }
+
+    private static Snapshot.Part toWire(Part part) {
+        Snapshot.Part.Builder wire = Snapshot.Part.newBuilder()
+                .setHeight(part.height().number())
+                .setStart(ToWire.shared(part.from()))
+                .setLast(part.last());
+        for (StateEntry entry : part.entries()) {
+            wire.addEntries(Snapshot.Entry.newBuilder()
+                    .setKey(ToWire.shared(entry.key().toBytes()))
+                    .setValue(ToWire.shared(entry.value())));
+        }
+        return wire.build();
+    }
+
+    static SnapshotContent decode(byte[] bytes) {
+        Snapshot wire = Parsing.parse(bytes, SHAPE, Snapshot.parser());
+        return switch (wire.getBodyCase()) {
+            case QUERY -> query(wire.getQuery());
+            case REPLY -> reply(wire.getReply());
+            case REQUEST -> request(wire.getRequest());
+            case PART -> part(wire.getPart());
+            case NONE -> new None(new Height(wire.getNone().getHeight()));
+            case BODY_NOT_SET -> throw new IllegalArgumentException("empty snapshot message");
+        };
+    }
+
+    private static Query query(Snapshot.Query wire) {
+        return new Query(
+                new Height(wire.getHead()),
+                new Epoch(wire.getEpoch()),
+                new Height(wire.getTrusted()),
+                new Height(wire.getStaged()),
+                wire.getBootstrap());
+    }
+
+    private static Reply reply(Snapshot.Reply wire) {
+        return new Reply(
+                new Height(wire.getOldest()),
+                new Height(wire.getHead()),
+                wire.hasOffer() ? Optional.of(offer(wire.getOffer())) : Optional.empty(),
+                wire.hasTrusted() ? Optional.of(trusted(wire.getTrusted())) : Optional.empty(),
+                wire.hasLink() ? ReceiptForm.steps(wire.getLink()) : List.of());
+    }
+
+    private static TrustedHeader trusted(Snapshot.TrustedHeader wire) {
+        return new TrustedHeader(
+                BlockHeader.fromBytes(wire.getHeader().toByteArray()), FromWire.validatorSet(wire.getNextSet()));
+    }
+
+    private static Offer offer(Snapshot.Offer wire) {
+        Offer offer = new Offer(
+                ReceiptForm.steps(wire.getPath()),
+                FromWire.block(wire.getBlock()),
+                FromWire.validatorSet(wire.getNextSet()));
+        FromWire.require(
+                offer.block().header().equals(offer.header()) && offer.block().bodyMatchesHeader(),
+                "the snapshot's block does not match its certified header");
+        FromWire.require(
+                offer.set().hash().equals(offer.header().nextValidators()),
+                "the snapshot's validator set does not match its header");
+        return offer;
+    }
+
+    private static Request request(Snapshot.Request wire) {
+        byte[] start = wire.getStart().toByteArray();
+        byte[] end = wire.getEnd().toByteArray();
+        FromWire.require(StateKey.of(start).compareTo(StateKey.of(end)) <= 0, "a range ends before it begins");
+        return new Request(new Height(wire.getHeight()), start, end);
+    }
+
+    private static Part part(Snapshot.Part wire) {
+        List<StateEntry> entries = new ArrayList<>();
+        long length = 0;
+        for (Snapshot.Entry entry : wire.getEntriesList()) {
+            FromWire.require(length < SnapshotContent.PART_BYTES, "a snapshot part is too long");
+            length += entry.getKey().size() + entry.getValue().size();
+            entries.add(new StateEntry(
+                    StateKey.of(entry.getKey().toByteArray()), entry.getValue().toByteArray()));
+        }
+        return new Part(new Height(wire.getHeight()), wire.getStart().toByteArray(), wire.getLast(), entries);
+    }
+}

@@ -23,7 +23,7 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
 
     static final FailureReason NO_FUNDS = FailureReason.of("NO_FUNDS", "the balance is only {}");
     static final FailureReason ID_TAKEN = FailureReason.of("ID_TAKEN", "hold {} exists already");
-    static final FailureReason NOT_AGREED = FailureReason.of("NOT_AGREED", "{} is no decision of these electors");
+    static final FailureReason NOT_AGREED = FailureReason.of("NOT_AGREED", "{} is not a decision of these electors");
     static final FailureReason NOT_HELD = FailureReason.of("NOT_HELD", "nothing is held as {}");
     static final FailureReason UNDECIDED = FailureReason.of("UNDECIDED", "decision {} is still open");
 

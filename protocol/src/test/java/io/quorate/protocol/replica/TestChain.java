@@ -47,7 +47,7 @@ final class TestChain {
         // The name of the chain determines its leaders. Tests depend on their order for four and for seven equal
         // validators.
         genesis = new Genesis(
-                new ChainId(Sha256.hash("test chain 284120".getBytes(StandardCharsets.UTF_8))),
+                new ChainId(Sha256.hash("test chain 561886".getBytes(StandardCharsets.UTF_8))),
                 "test",
                 true,
                 new BlockTime(0),

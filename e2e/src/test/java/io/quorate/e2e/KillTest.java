@@ -126,7 +126,7 @@ class KillTest {
                 testNetwork.start(victim);
             }
             // Wait until the victim is back, because the next kill would otherwise leave only two validators, which are
-            // no quorum.
+            // not a quorum.
             testNetwork.awaitAnswer(victim);
         }
     }

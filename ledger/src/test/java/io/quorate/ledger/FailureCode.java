@@ -52,7 +52,7 @@ enum FailureCode {
     NO_SUCH_KEY,
     /** The value of the key is not the expected one. */
     VALUE_MISMATCH,
-    /** The sender has no stake, or is no validator. */
+    /** The sender has no stake, or is not a validator. */
     NOT_A_VALIDATOR,
     /** The sender, or the account of a grant, is jailed for good. */
     JAILED_FOR_GOOD,

@@ -72,7 +72,7 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
 
     /**
      * Decides whether this node may publish a transaction yet. Few modules need it: secret ballots use it to keep an
-     * early reveal from other nodes. It is no rule for blocks, so {@link #execute} must not rely on it.
+     * early reveal from other nodes. It is not a validity rule for blocks, so {@link #execute} must not rely on it.
      *
      * @param state the latest final state
      * @param time the time of the latest final block

@@ -34,7 +34,7 @@ public final class TableKeys {
         }
     }
 
-    /** The {@code module/table/key} of a state key; empty if it is no entry of a table. */
+    /** The {@code module/table/key} of a state key; empty if it is not an entry of a table. */
     public static Optional<String> path(StateKey key) {
         return Space.TABLE.isOf(key)
                 ? Optional.of(new String(key.toBytes(), 1, key.length() - 1, StandardCharsets.UTF_8))

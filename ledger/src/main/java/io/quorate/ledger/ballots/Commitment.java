@@ -31,7 +31,7 @@ public final class Commitment {
      * The commitment to a vote.
      *
      * @param nonce {@link #NONCE_BYTES} random bytes, never used before, and secret until the vote is revealed
-     * @throws IllegalArgumentException if the nonce has another length, or a text is no proper Unicode
+     * @throws IllegalArgumentException if the nonce has another length, or a text is not valid Unicode
      */
     public static Hash of(ChainId chain, String decision, String instanceId, String value, Bytes nonce) {
         requireNonce(nonce);

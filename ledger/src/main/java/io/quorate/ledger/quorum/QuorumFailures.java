@@ -63,7 +63,7 @@ public final class QuorumFailures {
     public static final FailureReason STATE_QUOTA_EXCEEDED =
             reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
 
-    /** At admission only; it is no rule for blocks. */
+    /** At admission only; it is not a validity rule for blocks. */
     public static final FailureReason TOO_MANY_REVEALS =
             reason("TOO_MANY_REVEALS", 0, "it reveals votes on {} decisions, at most {} go into one transaction");
 

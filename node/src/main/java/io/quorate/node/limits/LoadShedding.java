@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shrinks all shares of strangers at once while consensus lacks processor time (operations.md, Shares). Each share fits a
- * small machine, but their sum does not, and no share counts the garbage collector or the kernel. So this class looks at
- * the result: the next block is late, and threads of this process wake up late.
+ * Shrinks all shares of untrusted peers at once while consensus lacks processor time (operations.md, Shares). Each
+ * share fits a small machine, but their sum does not, and no share counts the garbage collector or the kernel. So this
+ * class looks at the result: the next block is late, and threads of this process wake up late.
  *
  * <p>One thread calls {@link #sample}; any thread may read.
  */
@@ -33,7 +33,7 @@ public final class LoadShedding {
     /** Shares grow back slowly, or each final block would let the whole load in again. */
     private static final long HALVING_NANOS = Duration.ofSeconds(5).toNanos();
 
-    /** Times the factor, this is the pause between two requests of strangers for stored data. */
+    /** Times the factor, this is the pause between two requests of untrusted peers for stored data. */
     private static final long REQUEST_NANOS = Duration.ofMillis(50).toNanos();
 
     private final BooleanSupplier blockIsLate;
@@ -59,12 +59,12 @@ public final class LoadShedding {
         this.requestedAt = new AtomicLong(sampledAt);
     }
 
-    /** The number by which each share of strangers is divided now: 1 as a rule, at most {@value #MAX_FACTOR}. */
+    /** The number by which each share of untrusted peers is divided now: 1 as a rule, at most {@value #MAX_FACTOR}. */
     public int factor() {
         return factor;
     }
 
-    /** Whether to serve a stranger's request for blocks or for a snapshot. If not, the peer asks again. */
+    /** Whether to serve an untrusted peer's request for blocks or for a snapshot. If not, the peer asks again. */
     public boolean admitsRequest() {
         if (factor == 1) {
             return true;
@@ -92,9 +92,9 @@ public final class LoadShedding {
     private void change(int next, long now) {
         if (factor == 1) {
             LOG.info(
-                    "a block is late while this machine is busy: strangers and callers from other machines get less time");
+                    "a block is late while this machine is busy: untrusted peers and callers from other machines get less time");
         } else if (next == 1) {
-            LOG.info("strangers and callers from other machines have their full shares of time again");
+            LOG.info("untrusted peers and callers from other machines have their full shares of time again");
         }
         factor = next;
         changedAt = now;

@@ -31,7 +31,7 @@ public final class UnverifiedMemory {
         UNTRUSTED_BLOCKS(12, 32),
         UNTRUSTED_MESSAGES(6, 16),
         UNTRUSTED_TRANSACTIONS(6, 16),
-        /** Messages of strangers from their verification until the replica takes them. */
+        /** Messages of untrusted peers from their verification until the replica takes them. */
         UNTRUSTED_INBOX(6, 16),
         /** Requests until they are answered, and their answers until they are sent. */
         RPC(16, 64);

@@ -10,12 +10,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Closes most new connections of strangers while the node sheds load. To set up TLS takes time of the threads that read
- * votes, even if the stranger sends nothing. For the accepting thread only.
+ * Closes most new connections of untrusted peers while the node sheds load. To set up TLS takes time of the threads
+ * that read votes, even if the untrusted peer sends nothing. For the accepting thread only.
  */
 @ChannelHandler.Sharable
 final class AcceptPace extends ChannelInboundHandlerAdapter {
-    /** Times the factor of the shedding, this is the pause between two connections of strangers. */
+    /** Times the factor of the shedding, this is the pause between two connections of untrusted peers. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final IntSupplier shedding;

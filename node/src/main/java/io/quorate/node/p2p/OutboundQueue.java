@@ -42,13 +42,13 @@ final class OutboundQueue {
         /** The bytes that it has taken from the shared budget. */
         private final int charge;
 
-        private final boolean ofStranger;
+        private final boolean forUntrusted;
 
-        private Queued(MessageKind kind, byte[] bytes, int charge, boolean ofStranger) {
+        private Queued(MessageKind kind, byte[] bytes, int charge, boolean forUntrusted) {
             this.kind = kind;
             this.bytes = bytes;
             this.charge = charge;
-            this.ofStranger = ofStranger;
+            this.forUntrusted = forUntrusted;
         }
     }
 
@@ -165,7 +165,7 @@ final class OutboundQueue {
         lane.bytes.addAndGet(-message.bytes.length);
         lane.count.decrementAndGet();
         if (message.charge > 0) {
-            budget.release(message.charge, message.ofStranger);
+            budget.release(message.charge, message.forUntrusted);
         }
     }
 

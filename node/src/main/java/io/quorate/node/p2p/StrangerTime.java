@@ -16,10 +16,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Limits the time that an event loop spends on what strangers send, since they share it with the votes of validators. In
- * each period of 100 ms, all strangers of the event loop together have a fifth of it. What comes after that is held until
- * a later period, and more is not read: TCP slows the sender down. Bytes are lost only if their connection ends
- * meanwhile. Thread-safe.
+ * Limits the time that an event loop spends on what untrusted peers send, since they share it with the votes of
+ * validators. In each period of 100 ms, all untrusted peers of the event loop together have a fifth of it. What comes
+ * after that is held until a later period, and more is not read: TCP slows the sender down. Bytes are lost only if
+ * their connection ends meanwhile. Thread-safe.
  */
 final class StrangerTime {
     static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -34,10 +34,13 @@ final class StrangerTime {
     /** One read is held, as a rule. But when a connection ends, epoll reads all that the kernel has of it. */
     static final int MAX_HELD_READS = 8;
 
-    /** The kernel lets the buffer of a peer that sends much grow to 32 MB. A stranger's is fixed once it exceeds this. */
+    /**
+     * The kernel lets the buffer of a peer that sends much grow to 32 MB. An untrusted peer's is fixed once it exceeds
+     * this.
+     */
     static final int MAX_RECEIVE_BUFFER_BYTES = 512 << 10;
 
-    /** A handshake takes fewer reads. A validator counts as a stranger until then, and must keep its buffer. */
+    /** A handshake takes fewer reads. A validator counts as an untrusted peer until then, and must keep its buffer. */
     private static final int HANDSHAKE_READS = 16;
 
     private final LongSupplier nanoTime;
@@ -46,7 +49,7 @@ final class StrangerTime {
     private final Map<Object, Budget> budgets = new ConcurrentHashMap<>();
 
     /**
-     * @param shedding the number by which the time of strangers is divided now
+     * @param shedding the number by which the time of untrusted peers is divided now
      * @param thread tells the event loop of a connection
      */
     StrangerTime(LongSupplier nanoTime, IntSupplier shedding, Function<ChannelHandlerContext, Object> thread) {
@@ -55,7 +58,7 @@ final class StrangerTime {
         this.thread = thread;
     }
 
-    /** The time that strangers have taken of one event loop, which is the only thread that uses this. */
+    /** The time that untrusted peers have taken of one event loop, which is the only thread that uses this. */
     private static final class Budget {
         private long since;
         private long spent;
@@ -64,7 +67,7 @@ final class StrangerTime {
             since = now;
         }
 
-        /** How long strangers must wait, in nanoseconds; 0 if there is time left in this period. */
+        /** How long untrusted peers must wait, in nanoseconds; 0 if there is time left in this period. */
         long waitNanos(long now) {
             if (now - since >= PERIOD_NANOS) {
                 // One long read is paid for by the next periods. The cap is for a pause of the whole process.
@@ -77,16 +80,16 @@ final class StrangerTime {
 
     /** The first handler of a connection. */
     final class Brake extends ChannelDuplexHandler {
-        private final Predicate<ChannelHandlerContext> stranger;
+        private final Predicate<ChannelHandlerContext> untrusted;
         private final Deque<Object> held = new ArrayDeque<>();
         private Budget budget = new Budget(nanoTime.getAsLong());
 
         private long reads;
         private boolean overrun;
 
-        /** @param stranger whether what the connection sends is limited now */
-        Brake(Predicate<ChannelHandlerContext> stranger) {
-            this.stranger = stranger;
+        /** @param untrusted whether what the connection sends is limited now */
+        Brake(Predicate<ChannelHandlerContext> untrusted) {
+            this.untrusted = untrusted;
         }
 
         @Override
@@ -101,7 +104,7 @@ final class StrangerTime {
                 drop(context, bytes);
             } else if (!held.isEmpty()) {
                 held.add(bytes);
-            } else if (stranger.test(context)) {
+            } else if (untrusted.test(context)) {
                 held.add(bytes);
                 limitReceiveBuffer(context.channel());
                 passHeld(context);

@@ -63,7 +63,7 @@ class SettingsTest {
     }
 
     @Test
-    void optionsBeatTheEnvironmentWhichBeatsTheFile() throws IOException {
+    void optionsOverrideTheEnvironmentWhichOverridesTheFile() throws IOException {
         Optional<Path> file = toml("rpc-port = 1\nport = 1\nprometheus-port = 1");
         Map<String, String> environment = Map.of("QUORATE_RPC_PORT", "2", "QUORATE_PORT", "2");
         Map<String, String> options = Map.of("rpc-port", "3");

@@ -179,7 +179,7 @@ class HealthMonitorTest {
         return health.reason().orElseThrow();
     }
 
-    /** A new node knows only the keys of genesis, so it may take all validators for strangers. */
+    /** A new node knows only the keys of genesis, so it may take all validators for untrusted peers. */
     @Test
     void claimedHeightsAloneDoNotMakeANodeLeftBehind() {
         String reason = reasonAmong(0, peerAt(900, Optional.empty()));
@@ -222,15 +222,16 @@ class HealthMonitorTest {
     }
 
     @Test
-    void noStrangerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
+    void noUntrustedPeerCanAdviseTheLastSurvivorToGiveUpItsBlocks() {
         assertThat(reasonAmong(7, peerAt(900, Optional.empty()))).startsWith("no block finalized");
     }
 
     @Test
-    void strangersAndOneLiarCannotHideAHalt() {
-        PeerSummary stranger = peerAt(900, Optional.empty());
+    void untrustedPeersAndOneByzantineValidatorCannotHideAHalt() {
+        PeerSummary untrusted = peerAt(900, Optional.empty());
 
-        assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), peerAt(900, Optional.of("dave")), stranger, stranger))
+        assertThat(reasonAmong(
+                        7, peerAt(7, Optional.of("bob")), peerAt(900, Optional.of("dave")), untrusted, untrusted))
                 .startsWith("no block finalized");
     }
 
@@ -348,10 +349,10 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aLiarWithManyConnectionsHasOneVoice() {
-        PeerSummary liar = peerAt(900, Optional.of("dave"));
+    void aByzantineValidatorWithManyConnectionsHasOneVoice() {
+        PeerSummary byzantine = peerAt(900, Optional.of("dave"));
 
-        assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), liar, liar, liar))
+        assertThat(reasonAmong(7, peerAt(7, Optional.of("bob")), byzantine, byzantine, byzantine))
                 .startsWith("no block finalized");
     }
 

@@ -78,7 +78,7 @@ class LateBlocksTest {
         assertThat(blocks.isLate()).isFalse();
     }
 
-    /** Else strangers could keep a restarted validator behind for as long as they like. */
+    /** Else untrusted peers could keep a restarted validator behind for as long as they like. */
     @Test
     void oldBlocksAfterAStartAreLateOnlyWhileTheNodeGainsNothing() {
         assertThat(isLateHalfAMinuteLater(3_600)).isFalse();

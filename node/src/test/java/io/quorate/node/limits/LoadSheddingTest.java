@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** operations.md, Shares: strangers get less while blocks are late for want of processor time, and only then. */
+/** operations.md, Shares: untrusted peers get less while blocks are late for want of processor time, and only then. */
 class LoadSheddingTest {
     private static final Duration IDLE = Duration.ofMillis(1);
     private static final Duration STARVED = Duration.ofMillis(30);

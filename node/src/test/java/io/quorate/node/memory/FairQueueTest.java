@@ -135,7 +135,7 @@ class FairQueueTest {
     void peersWithoutTasksAreForgotten() {
         FairQueue<PeerId> queue = new FairQueue<>(100, new ByteBudget(1_000));
         for (int i = 0; i < 50; i++) {
-            add(queue, new PeerId("stranger " + i), "s" + i, 5, 1);
+            add(queue, new PeerId("untrusted " + i), "s" + i, 5, 1);
         }
         assertThat(queue.senders()).isEqualTo(50);
 

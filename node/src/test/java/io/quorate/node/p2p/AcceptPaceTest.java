@@ -20,7 +20,7 @@ class AcceptPaceTest {
     }
 
     @Test
-    void onlyStrangersArePacedAndOnlyWhileTheNodeShedsLoad() {
+    void onlyUntrustedPeersArePacedAndOnlyWhileTheNodeShedsLoad() {
         assertThat(accepted(1, false)).isEqualTo(1_000);
         assertThat(accepted(32, true)).isEqualTo(1_000);
         assertThat(accepted(32, false)).isEqualTo(15);

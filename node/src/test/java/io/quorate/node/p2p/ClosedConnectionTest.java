@@ -63,7 +63,7 @@ class ClosedConnectionTest {
     }
 
     @Test
-    void fewConnectionsOfStrangersWaitToBeClosed() {
+    void fewConnectionsOfUntrustedPeersWaitToBeClosed() {
         for (int round = 0; round < 2; round++) {
             List<EmbeddedChannel> channels =
                     Stream.generate(EmbeddedChannel::new).limit(100).toList();

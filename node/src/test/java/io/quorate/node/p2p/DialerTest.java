@@ -93,7 +93,7 @@ class DialerTest {
                     (peer, address, announced, ending) -> dials.incrementAndGet());
             PeerExchange exchange =
                     new PeerExchange(new OwnRecord(own, config.listen(), List.of(), true), book, dialer::wake, () -> 0);
-            PeerExchange.Sender stranger =
+            PeerExchange.Sender untrusted =
                     new PeerExchange.Sender(TestPeer.key(2).peerId(), InetAddress.getLoopbackAddress(), true);
 
             dialer.wake(); // finds nobody to dial
@@ -101,7 +101,7 @@ class DialerTest {
 
             for (int i = 10; i < 50; i++) {
                 PeerRecord record = PeerRecord.sign(TestPeer.identity(i), 1, List.of(TestPeer.addressOf(i, i)));
-                exchange.receive(stranger, PeersMessage.of(List.of(record)).encode());
+                exchange.receive(untrusted, PeersMessage.of(List.of(record)).encode());
                 loop.submit(() -> {}).syncUninterruptibly();
             }
 
@@ -114,7 +114,7 @@ class DialerTest {
     }
 
     @Test
-    void oneHostNameOfStrangersIsLookedUpInARound() {
+    void oneHostNameOfUntrustedPeersIsLookedUpInARound() {
         DefaultEventLoop loop = new DefaultEventLoop();
         try {
             Duration hour = Duration.ofHours(1);

@@ -116,9 +116,9 @@ class HostilePeerTest {
     }
 
     @Test
-    void strangersCannotTakeTheHandshakeSlotOfAValidatorsAddress() throws IOException {
+    void untrustedPeersCannotTakeTheHandshakeSlotOfAValidatorsAddress() throws IOException {
         Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
-        InetAddress strangers = InetAddress.getByName("127.0.0.2");
+        InetAddress untrustedPeers = InetAddress.getByName("127.0.0.2");
         assumeTrue(NetworkInterface.getByName("lo") != null, "only Linux has more than one loopback address");
         NetworkConfig.Times patient = TestPeer.timeouts(Duration.ofHours(1), LONG);
         try (TestPeer alice = TestPeer.start(
@@ -135,9 +135,9 @@ class HostilePeerTest {
             alice.awaitConnected(bob);
 
             try (Socket slow = connect(alice);
-                    Socket first = new Socket(slow.getInetAddress(), slow.getPort(), strangers, 0);
-                    Socket second = new Socket(slow.getInetAddress(), slow.getPort(), strangers, 0)) {
-                // One stranger replaces the other, in whichever order their threads take them.
+                    Socket first = new Socket(slow.getInetAddress(), slow.getPort(), untrustedPeers, 0);
+                    Socket second = new Socket(slow.getInetAddress(), slow.getPort(), untrustedPeers, 0)) {
+                // One untrusted peer replaces the other, in whichever order their threads take them.
                 alice.awaitThat(() -> isClosed(first) || isClosed(second));
                 assertThat(isClosed(slow)).isFalse();
                 alice.awaitThat(() -> alice.network().handshakes() == 2);
@@ -189,12 +189,12 @@ class HostilePeerTest {
 
     /** After a plain close, the kernel would keep all that the peer has not read, for minutes and outside every limit. */
     @Test
-    void theConnectionOfAStrangerEndsWithAReset() throws IOException {
+    void theConnectionOfAnUntrustedPeerEndsWithAReset() throws IOException {
         try (TestPeer alice = TestPeer.start(1);
-                RawPeer stranger = new RawPeer(9, alice.socket()).handshake()) {
-            stranger.send(FrameKind.REFUSE, Refusal.of(Refusal.Cause.OTHER).encode());
+                RawPeer untrusted = new RawPeer(9, alice.socket()).handshake()) {
+            untrusted.send(FrameKind.REFUSE, Refusal.of(Refusal.Cause.OTHER).encode());
 
-            assertThat(stranger.isReset()).isTrue();
+            assertThat(untrusted.isReset()).isTrue();
         }
     }
 
@@ -212,11 +212,11 @@ class HostilePeerTest {
      * Once, thirty peer keys behind one address took every outbound slot, and a returning validator was not dialled.
      */
     @Test
-    void aValidatorIsDialledAlthoughManyStrangersAreKnown() throws IOException {
+    void aValidatorIsDialledAlthoughManyUntrustedPeersAreKnown() throws IOException {
         NetworkConfig.Limits few = limits(3, USUAL.handshakes());
         Signer validator = SignatureSchemes.ed25519().signer(new byte[32]);
         int port = TestPeer.freePort();
-        List<TestPeer> strangers = new ArrayList<>();
+        List<TestPeer> untrustedPeers = new ArrayList<>();
         List<PeerRecord> records = new ArrayList<>();
         records.add(PeerRecord.sign(TestPeer.identity(2, validator), 1, List.of(TestPeer.addressOf(2, port))));
         try (TestPeer alice = TestPeer.start(1, config -> config.withLimits(few));
@@ -224,12 +224,12 @@ class HostilePeerTest {
             alice.network().validators(Set.of(validator.publicKey()));
             for (int i = 0; i < 30; i++) {
                 if (i < 6) {
-                    strangers.add(TestPeer.start(10 + i));
+                    untrustedPeers.add(TestPeer.start(10 + i));
                 }
                 records.add(PeerRecord.sign(
                         TestPeer.identity(10 + i),
                         Long.MAX_VALUE,
-                        List.of(strangers.get(i % 6).address())));
+                        List.of(untrustedPeers.get(i % 6).address())));
             }
             sender.send(FrameKind.PEERS, PeersMessage.of(records).encode());
             alice.awaitThat(() -> dialled(alice) == 1);
@@ -238,9 +238,11 @@ class HostilePeerTest {
                 // Bob knows no peers, so alice must dial him.
                 alice.awaitConnected(bob);
             }
-            assertThat(dialled(alice)).as("strangers of one address range").isEqualTo(1);
+            assertThat(dialled(alice))
+                    .as("untrusted peers of one address range")
+                    .isEqualTo(1);
         } finally {
-            strangers.forEach(TestPeer::close);
+            untrustedPeers.forEach(TestPeer::close);
         }
     }
 
@@ -483,7 +485,7 @@ class HostilePeerTest {
         }
     }
 
-    /** An honest peer does this if two nodes dial each other, or if a stranger takes the last slot meanwhile. */
+    /** An honest peer does this if two nodes dial each other, or if an untrusted peer takes the last slot meanwhile. */
     @Test
     void framesThatAPeerSentBeforeItLearnedOfItsRefusalAreNoFault() throws IOException {
         try (TestPeer full =

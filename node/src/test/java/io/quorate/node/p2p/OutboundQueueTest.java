@@ -94,32 +94,32 @@ class OutboundQueueTest {
     }
 
     @Test
-    void fewProposalsWaitForAStranger() {
-        OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> true);
+    void fewProposalsWaitForAnUntrustedPeer() {
+        OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), budget, () -> true);
         for (int sent = 0; sent < 50; sent++) {
-            assertThat(stranger.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 500_000)))
+            assertThat(untrusted.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 500_000)))
                     .isEqualTo(Offer.QUEUED);
         }
-        assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
+        assertThat(untrusted.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
     }
 
     @Test
-    void strangersUseAtMostHalfOfTheSendBudget() {
+    void untrustedPeersUseAtMostHalfOfTheSendBudget() {
         NetworkConfig.Limits usual = NetworkConfig.Limits.defaults();
         SendBudget shared = new SendBudget(SendBudget.BYTES);
         byte[] block = message(MessageKind.BLOCK_RESPONSE, 500_000);
-        List<OutboundQueue> strangers = new ArrayList<>();
+        List<OutboundQueue> untrustedPeers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            OutboundQueue stranger = new OutboundQueue(usual, shared, () -> true);
-            strangers.add(stranger);
+            OutboundQueue untrusted = new OutboundQueue(usual, shared, () -> true);
+            untrustedPeers.add(untrusted);
             for (int sent = 0; sent < 50; sent++) {
-                stranger.offer(MessageKind.BLOCK_RESPONSE, block);
+                untrusted.offer(MessageKind.BLOCK_RESPONSE, block);
             }
-            assertThat(stranger.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
+            assertThat(untrusted.bytes()).isLessThanOrEqualTo(SendBudget.UNTRUSTED_BYTES);
         }
         assertThat(shared.used()).isPositive().isLessThanOrEqualTo(SendBudget.BYTES / 2);
 
-        assertThat(strangers.stream().mapToLong(OutboundQueue::bytes).sum())
+        assertThat(untrustedPeers.stream().mapToLong(OutboundQueue::bytes).sum())
                 .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50L * block.length);
 
         OutboundQueue follower = new OutboundQueue(usual, shared, () -> true);
@@ -131,13 +131,13 @@ class OutboundQueueTest {
             assertThat(validator.offer(MessageKind.BLOCK_RESPONSE, block)).isEqualTo(Offer.QUEUED);
         }
 
-        strangers.forEach(OutboundQueue::close);
-        strangers.forEach(stranger -> stranger.offer(MessageKind.BLOCK_RESPONSE, block));
+        untrustedPeers.forEach(OutboundQueue::close);
+        untrustedPeers.forEach(untrusted -> untrusted.offer(MessageKind.BLOCK_RESPONSE, block));
         assertThat(shared.used()).isEqualTo(validator.bytes() - block.length);
     }
 
     @Test
-    void whatWaitsForValidatorsIsNotTakenFromTheHalfOfStrangers() {
+    void whatWaitsForValidatorsIsNotTakenFromTheHalfOfUntrustedPeers() {
         SendBudget shared = new SendBudget(100);
         assertThat(shared.tryTake(50, false)).isTrue();
         assertThat(shared.tryTake(50, true)).isTrue();
@@ -147,20 +147,20 @@ class OutboundQueueTest {
     }
 
     @Test
-    void theVotesAndProposalsForAllStrangersShareOneBudget() {
+    void theVotesAndProposalsForAllUntrustedPeersShareOneBudget() {
         SendBudget shared = new SendBudget(SendBudget.BYTES);
         byte[] proposal = message(MessageKind.PROPOSAL, 500_000);
         byte[] certificate = message(MessageKind.CERTIFICATE, 10_000);
-        List<OutboundQueue> strangers = new ArrayList<>();
+        List<OutboundQueue> untrustedPeers = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            OutboundQueue stranger = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
-            strangers.add(stranger);
+            OutboundQueue untrusted = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
+            untrustedPeers.add(untrusted);
             for (int sent = 0; sent < 200; sent++) {
-                stranger.offer(MessageKind.PROPOSAL, proposal);
-                stranger.offer(MessageKind.CERTIFICATE, certificate);
+                untrusted.offer(MessageKind.PROPOSAL, proposal);
+                untrusted.offer(MessageKind.CERTIFICATE, certificate);
             }
         }
-        assertThat(strangers.stream().mapToLong(OutboundQueue::bytes).sum())
+        assertThat(untrustedPeers.stream().mapToLong(OutboundQueue::bytes).sum())
                 .isLessThanOrEqualTo(SendBudget.BYTES / 2 + 50 * 2 * SendBudget.FREE_BYTES);
 
         OutboundQueue follower = new OutboundQueue(NetworkConfig.Limits.defaults(), shared, () -> true);
@@ -170,8 +170,8 @@ class OutboundQueueTest {
             assertThat(follower.offer(MessageKind.CERTIFICATE, certificate)).isEqualTo(Offer.QUEUED);
         }
 
-        strangers.forEach(OutboundQueue::close);
-        strangers.forEach(stranger -> stranger.offer(MessageKind.PROPOSAL, proposal));
+        untrustedPeers.forEach(OutboundQueue::close);
+        untrustedPeers.forEach(untrusted -> untrusted.offer(MessageKind.PROPOSAL, proposal));
         assertThat(shared.used()).isZero();
     }
 

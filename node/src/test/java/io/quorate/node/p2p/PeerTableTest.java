@@ -99,7 +99,7 @@ class PeerTableTest {
                 .isPresent();
     }
 
-    /** Otherwise strangers could get unlimited slots by dialling back after they were dialled. */
+    /** Otherwise untrusted peers could get unlimited slots by dialling back after they were dialled. */
     @Test
     void aPeerThatDialsBackNeedsAnInboundSlot() {
         assertThat(register(connection(99, "127.0.0.1", false, Optional.empty())))
@@ -113,7 +113,7 @@ class PeerTableTest {
                 .hasValueSatisfying(refusal -> assertThat(refusal.cause()).isEqualTo(Refusal.Cause.FULL));
     }
 
-    /** Otherwise each eviction would add a stranger, as the evicted one is still closing when it returns. */
+    /** Otherwise each eviction would add an untrusted peer, as the evicted one is still closing when it returns. */
     @Test
     void anEvictedPeerThatReturnsAtOnceNeedsASlot() {
         int slots = config.limits().inbound();

@@ -108,7 +108,7 @@ class ReconnectionTest {
         try (TestPeer alice = TestPeer.start(1);
                 TestPeer bob = TestPeer.start(2, config -> config.withBootnodes(List.of(alice.address())))) {
             alice.awaitConnected(bob);
-            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
+            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
             alice.await(Event.Disconnected.class, event -> event.peer().equals(bob.id()));
             bob.await(Event.Refused.class, event -> event.reason().endsWith(" s: INVALID_BLOCK"));
             // and again when it reconnects
@@ -124,7 +124,7 @@ class ReconnectionTest {
                 TestPeer alice = TestPeer.start(1, config -> config.withReserved(List.of(bob.address()), true))) {
             alice.awaitConnected(bob);
             for (int i = 0; i < 10; i++) {
-                alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
+                alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
             }
             assertThat(alice.network().peer(bob.id())).isPresent();
             assertThat(alice.network().bans()).isEmpty();
@@ -146,12 +146,12 @@ class ReconnectionTest {
     void aNewlyReservedPeerIsDialledDespiteItsBan() throws IOException {
         try (TestPeer bob = TestPeer.start(2);
                 TestPeer alice = TestPeer.start(1)) {
-            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
+            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
             alice.network().reserve(List.of(bob.address()));
 
             alice.awaitConnected(bob);
             bob.awaitConnected(alice);
-            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
+            alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
             assertThat(alice.network().peer(bob.id()).map(PeerInfo::reserved)).contains(true);
 
             alice.network().reserve(List.of());

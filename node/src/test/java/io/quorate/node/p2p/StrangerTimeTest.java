@@ -58,23 +58,23 @@ class StrangerTimeTest {
     }
 
     @Test
-    void whatAStrangerSendsBeyondItsShareWaitsForTheNextPeriod() {
-        EmbeddedChannel stranger = channel();
-        stranger.writeInbound(15);
-        stranger.writeInbound(16);
-        stranger.writeInbound(17);
+    void whatAnUntrustedPeerSendsBeyondItsShareWaitsForTheNextPeriod() {
+        EmbeddedChannel untrusted = channel();
+        untrusted.writeInbound(15);
+        untrusted.writeInbound(16);
+        untrusted.writeInbound(17);
         assertThat(read).containsExactly(15, 16);
-        assertThat(stranger.config().isAutoRead()).isFalse();
+        assertThat(untrusted.config().isAutoRead()).isFalse();
 
-        passTime(68, stranger);
+        passTime(68, untrusted);
         assertThat(read).containsExactly(15, 16);
-        passTime(1, stranger);
+        passTime(1, untrusted);
         assertThat(read).containsExactly(15, 16, 17);
-        assertThat(stranger.config().isAutoRead()).isTrue();
+        assertThat(untrusted.config().isAutoRead()).isTrue();
     }
 
     @Test
-    void whileTheNodeShedsLoadStrangersKeepAQuarterOfTheirTime() {
+    void whileTheNodeShedsLoadUntrustedPeersKeepAQuarterOfTheirTime() {
         shedding = 32;
         channel().writeInbound(4, 1, 2);
 
@@ -82,7 +82,7 @@ class StrangerTimeTest {
     }
 
     @Test
-    void strangersShareTheirTimeAndValidatorsNeverWait() {
+    void untrustedPeersShareTheirTimeAndValidatorsNeverWait() {
         EmbeddedChannel validator = channel();
         validator.attr(VALIDATOR).set(true);
         EmbeddedChannel first = channel();
@@ -100,46 +100,46 @@ class StrangerTimeTest {
 
     @Test
     void aReadThatTakesAWholePeriodIsPaidForByTheNextOnes() {
-        EmbeddedChannel stranger = channel();
-        stranger.writeInbound(100);
-        stranger.writeInbound(1);
+        EmbeddedChannel untrusted = channel();
+        untrusted.writeInbound(100);
+        untrusted.writeInbound(1);
         for (int period = 1; period < 4; period++) {
-            passTime(100, stranger);
+            passTime(100, untrusted);
         }
         assertThat(read).containsExactly(100);
 
-        passTime(100, stranger);
+        passTime(100, untrusted);
         assertThat(read).containsExactly(100, 1);
     }
 
     @Test
     void whatWaitsIsReleasedWhenTheConnectionEnds() {
-        EmbeddedChannel stranger = channel();
+        EmbeddedChannel untrusted = channel();
         ByteBuf waiting = Unpooled.buffer(10);
-        stranger.writeInbound(20);
-        stranger.writeInbound(waiting);
-        var unused = stranger.close();
+        untrusted.writeInbound(20);
+        untrusted.writeInbound(waiting);
+        var unused = untrusted.close();
         assertThat(waiting.refCnt()).isZero();
     }
 
     /** When a connection ends, epoll reads all that the kernel holds of it: megabytes, whatever auto-read says. */
     @Test
     void aConnectionThatIsReadOnWhileItWaitsIsClosed() {
-        EmbeddedChannel stranger = channel();
-        stranger.writeInbound(20);
+        EmbeddedChannel untrusted = channel();
+        untrusted.writeInbound(20);
         List<ByteBuf> reads =
                 Stream.generate(() -> Unpooled.buffer(10)).limit(100).toList();
 
-        reads.forEach(stranger.pipeline()::fireChannelRead);
+        reads.forEach(untrusted.pipeline()::fireChannelRead);
 
         assertThat(reads).filteredOn(bytes -> bytes.refCnt() > 0).hasSizeLessThanOrEqualTo(StrangerTime.MAX_HELD_READS);
-        stranger.runPendingTasks();
-        assertThat(stranger.isOpen()).isFalse();
+        untrusted.runPendingTasks();
+        assertThat(untrusted.isOpen()).isFalse();
     }
 
-    /** Behind a gap in the stream a stranger can fill that buffer, and the node never gets to read it. */
+    /** Behind a gap in the stream an untrusted peer can fill that buffer, and the node never gets to read it. */
     @Test
-    void theReceiveBufferOfAStrangerStaysSmallThoughItNeverHasToWait() throws Exception {
+    void theReceiveBufferOfAnUntrustedPeerStaysSmallThoughItNeverHasToWait() throws Exception {
         EventLoopGroup group = Transport.BEST.eventLoops(1, "test");
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Channel channel = new Bootstrap()
@@ -149,10 +149,10 @@ class StrangerTimeTest {
                     .connect(server.getLocalSocketAddress())
                     .sync()
                     .channel();
-            try (Socket stranger = server.accept()) {
+            try (Socket untrusted = server.accept()) {
                 byte[] megabyte = new byte[1 << 20];
                 for (int i = 0; i < 500; i++) {
-                    stranger.getOutputStream().write(megabyte);
+                    untrusted.getOutputStream().write(megabyte);
                 }
 
                 assertThat(channel.config().getOption(ChannelOption.SO_RCVBUF))

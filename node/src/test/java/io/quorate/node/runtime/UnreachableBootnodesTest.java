@@ -51,7 +51,7 @@ class UnreachableBootnodesTest {
     }
 
     @Test
-    void theCheckFailsOnlyIfEveryBootnodeIsAStranger() {
+    void theCheckFailsOnlyIfEveryBootnodeIsMismatched() {
         advance(60);
         fail(ONE, false, Kind.WRONG_PEER);
         fail(OTHER, false, Kind.OTHER); // not started yet
@@ -64,11 +64,11 @@ class UnreachableBootnodesTest {
 
         fail(OTHER, false, Kind.WRONG_PEER);
         assertThat(bootnodeCheck.reason())
-                .contains(ONE + ": STRANGER at 192.0.2.1; " + OTHER + ": STRANGER at 192.0.2.2");
+                .contains(ONE + ": MISMATCH at 192.0.2.1; " + OTHER + ": MISMATCH at 192.0.2.2");
     }
 
     @Test
-    void aStrangerThatStopsAnsweringMayBeCorrected() {
+    void aMismatchedBootnodeThatStopsAnsweringMayBeCorrected() {
         advance(60);
         fail(ONE, false, Kind.WRONG_PEER);
         fail(OTHER, false, Kind.WRONG_PEER);

@@ -38,13 +38,13 @@ class AcceptLimitTest {
     }
 
     @Test
-    void strangersDoNotTakeThePlacesOfKnownSockets() {
-        EmbeddedChannel stranger = new EmbeddedChannel();
+    void untrustedPeersDoNotTakeTheSlotsOfKnownSockets() {
+        EmbeddedChannel untrusted = new EmbeddedChannel();
         EmbeddedChannel known = new EmbeddedChannel();
         EmbeddedChannel server = new EmbeddedChannel(new AcceptLimit(1, known::equals));
 
-        server.writeInbound(stranger, new EmbeddedChannel(), known);
+        server.writeInbound(untrusted, new EmbeddedChannel(), known);
 
-        assertThat(server.inboundMessages()).containsExactly(stranger, known);
+        assertThat(server.inboundMessages()).containsExactly(untrusted, known);
     }
 }

@@ -22,7 +22,7 @@ public record CheckedBlock(Block block, Optional<Flaw> flaw) {
         record BadSignature(int index) implements Flaw {}
 
         /**
-         * The block holds a transaction of another chain. This is no evidence, since the signature may be valid there.
+         * The block holds a transaction of another chain. This is not evidence, since the signature may be valid there.
          */
         record ForeignTransaction() implements Flaw {}
     }

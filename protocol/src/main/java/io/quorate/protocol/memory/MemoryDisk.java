@@ -15,7 +15,7 @@ public final class MemoryDisk {
     private boolean damaged;
 
     /**
-     * Kills the node after a number of points from now. Each call has two points: an even one before it, an odd one
+     * Kills the node after a number of crash points from now. Each call has two: an even one before it, an odd one
      * after it.
      */
     public void killAfter(long more) {

@@ -28,7 +28,7 @@ public sealed interface TransactionResult {
     }
 
     /**
-     * One operation failed, and nothing was changed. It holds no sentence, so that wording is no part of consensus.
+     * One operation failed, and nothing was changed. It holds no sentence, so that wording is not part of consensus.
      *
      * @param operation the index of the operation, from 0
      * @param module the module that the operation calls; empty if it names none of the chain

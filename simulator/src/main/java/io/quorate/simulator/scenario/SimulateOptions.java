@@ -66,6 +66,7 @@ public record SimulateOptions(
         return new Scenario(
                 seed,
                 allPowers,
+                // The label seeds the generator: another one would change what each seed means.
                 byzantineValidators(SeededRandom.of(seed, "liars")),
                 new Conditions(delays, loss, duplication, 0),
                 faults,

@@ -77,9 +77,9 @@ public final class PartialMessages {
 
     private void makeRoom() {
         while (!memory.resize(bytes)) {
-            Optional<Part> ofStranger =
+            Optional<Part> fromUntrusted =
                     parts.stream().filter(part -> part.untrusted).findFirst();
-            drop(ofStranger.orElseGet(() -> parts.iterator().next()));
+            drop(fromUntrusted.orElseGet(() -> parts.iterator().next()));
         }
     }
 

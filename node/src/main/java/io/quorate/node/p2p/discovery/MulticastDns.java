@@ -192,7 +192,7 @@ public final class MulticastDns implements AutoCloseable {
 
     /** Warns, and backs off exponentially. */
     private void failed(String reason) throws InterruptedException {
-        // A signal that stops the node ends the child, too. That is no failure, so the warning waits for close.
+        // A signal that stops the node ends the child, too. That is not a failure, so the warning waits for close.
         Thread.sleep(INITIAL_BACKOFF.toMillis());
         log(Level.WARN, "--mdns finds no peers for now (" + reason + "): retrying; or name peers with --bootnodes");
         Thread.sleep(pause.minus(INITIAL_BACKOFF).toMillis());

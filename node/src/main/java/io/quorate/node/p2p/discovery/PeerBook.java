@@ -160,7 +160,7 @@ public final class PeerBook {
         if (ofValidator) {
             assignValidators();
         }
-        // assignValidators may have removed the peer, if it is no validator's any more and the book is full.
+        // assignValidators may have removed the peer, if it is no longer a validator's and the book is full.
         if (entries.containsKey(peer) && !isProtected(peer, entry)) {
             addSource(peer, entry, source);
         }
@@ -301,16 +301,16 @@ public final class PeerBook {
         int anchors = Math.min(ANCHORS, known.size());
         List<PeerId> order = new ArrayList<>(known.subList(0, anchors));
         List<PeerId> others = shuffled(known.subList(anchors, known.size()));
-        List<PeerId> strangers = shuffled(entries.entrySet().stream()
+        List<PeerId> untrustedPeers = shuffled(entries.entrySet().stream()
                 .filter(entry -> !entry.getValue().sources.isEmpty())
                 .map(Map.Entry::getKey)
                 .toList());
-        for (int i = 0; i < Math.max(others.size(), strangers.size()); i++) {
+        for (int i = 0; i < Math.max(others.size(), untrustedPeers.size()); i++) {
             if (i < others.size()) {
                 order.add(others.get(i));
             }
-            if (i < strangers.size()) {
-                order.add(strangers.get(i));
+            if (i < untrustedPeers.size()) {
+                order.add(untrustedPeers.get(i));
             }
         }
         return order;

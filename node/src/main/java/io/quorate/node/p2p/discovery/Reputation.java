@@ -12,9 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts peers' faults and bans peers (network.md, Defence). A fault raises the peer's penalty score, which halves every ten minutes. At
- * {@link #BAN_THRESHOLD} points the peer is banned, each time for twice as long. Remembers a limited number of peers, and
- * first forgets the one whose last fault or ban is oldest, unless the operator has banned it. Thread-safe.
+ * Counts peers' faults and bans peers (network.md, Defence). A fault raises the peer's penalty score, which halves
+ * every ten minutes. At {@link #BAN_THRESHOLD} the peer is banned, each time for twice as long. Remembers a limited
+ * number of peers, and first forgets the one whose last fault or ban is oldest, unless the operator has banned it.
+ * Thread-safe.
  */
 public final class Reputation {
     static final int BAN_THRESHOLD = 100;

@@ -9,12 +9,12 @@ import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * Keeps the threads that check strangers' messages within a share of one core. To replay a certificate, or to repeat a
+ * Keeps the threads that check untrusted peers' messages within a share of one core. To replay a certificate, or to repeat a
  * transaction in a made-up block, costs the sender nothing. Only a validator is limited: any other node may have nobody but
- * strangers to learn the chain from. Thread-safe.
+ * untrusted peers to learn the chain from. Thread-safe.
  */
 final class CoreShare {
-    private static final Origin STRANGERS = Origin.named("strangers");
+    private static final Origin UNTRUSTED = Origin.named("untrusted");
 
     private final int price;
     private final BooleanSupplier isValidator;
@@ -36,8 +36,8 @@ final class CoreShare {
     /** Runs a task, and then keeps the thread waiting if the share is used up. An interrupt ends the wait. */
     void run(Runnable task) {
         if (isValidator.getAsBoolean()) {
-            budget.run(STRANGERS, price, task);
-            sleep.accept(budget.waitNanos(STRANGERS));
+            budget.run(UNTRUSTED, price, task);
+            sleep.accept(budget.waitNanos(UNTRUSTED));
         } else {
             task.run();
         }

@@ -11,8 +11,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
- * The rate and the prices of strangers' transactions. Anybody can create transactions, and each one stays on every
- * node's disk and takes time to execute. So all strangers of all validators together get {@link #RATE} bytes a second.
+ * The rate and the prices of untrusted peers' transactions. Anybody can create transactions, and each one stays on every
+ * node's disk and takes time to execute. So all untrusted peers of all validators together get {@link #RATE} bytes a second.
  * Each validator accepts an equal part of that, and passes it to the others. Thread-safe.
  *
  * @param validators the number of validators
@@ -48,8 +48,8 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
 
     private static final long HEADER_BYTES = 1_024;
 
-    /** Clients of full nodes wait for the beat, and give up after five seconds. */
-    private static final long MAX_BEAT_MILLIS = 2_000;
+    /** Clients of full nodes wait for the next batch, and give up after five seconds. */
+    private static final long MAX_BATCH_INTERVAL_MILLIS = 2_000;
 
     /** This validator's part of the rate and of the burst. */
     PacedQueue.Pace ofOneValidator() {
@@ -91,12 +91,12 @@ public record StrangerPace(IntSupplier validators, Predicate<Transaction> known)
     }
 
     /**
-     * Milliseconds until the next beat. Transactions that come one by one would each cause a block. So validators pass on
-     * those of strangers only at a beat, which they all read from their clocks. The two blocks that a beat may cause
-     * then stay within {@link #RATE}.
+     * Milliseconds until the next batch. Transactions that come one by one would each cause a block. So validators
+     * forward those of untrusted peers in batches, at an interval that their clocks keep aligned. The two blocks that a
+     * batch may cause then stay within {@link #RATE}.
      */
-    static long millisToBeat(ValidatorSet set, long nowMillis) {
-        long period = Math.min(MAX_BEAT_MILLIS, 2 * blockBytes(set) * 1_000 / RATE);
+    static long millisToNextBatch(ValidatorSet set, long nowMillis) {
+        long period = Math.min(MAX_BATCH_INTERVAL_MILLIS, 2 * blockBytes(set) * 1_000 / RATE);
         return period - Math.floorMod(nowMillis, period);
     }
 

@@ -19,15 +19,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Verifies the messages of strangers. Anybody can create keys, transactions and copies of old messages, so all strangers
- * share two threads. One verifies transactions, at the {@link StrangerPace}. The other verifies all other messages, and
- * serves its peers in turn.
+ * Verifies the messages of untrusted peers. Anybody can create keys, transactions and copies of old messages, so all
+ * untrusted peers share two threads. One verifies transactions, at the {@link StrangerPace}. The other verifies all
+ * other messages, and serves its peers in turn.
  */
 final class StrangerVerifiers implements AutoCloseable {
     /** Maximum messages in each of the two queues. */
     private static final int QUEUE = 4_096;
 
-    /** Messages of each stranger per period. All 25 together cannot use up the event loop with these. */
+    /** Messages of each untrusted peer per period. All 25 together cannot use up the event loop with these. */
     private static final int MAX_MESSAGES = 80;
 
     /**
@@ -46,19 +46,19 @@ final class StrangerVerifiers implements AutoCloseable {
         boolean check(PeerId from, Message message, Runnable taken);
     }
 
-    /** The moments at which transactions are passed on ({@link StrangerPace#millisToBeat}). */
-    interface Beat {
+    /** Waits until the next batch of transactions is forwarded ({@link StrangerPace#millisToNextBatch}). */
+    interface BatchTimer {
         void await() throws InterruptedException;
     }
 
     private final Check check;
-    private final Beat beat;
+    private final BatchTimer batchTimer;
     private final CoreShare messageShare;
     private final CoreShare transactionShare;
     private final FairQueue<PeerId> messages;
     private final PacedQueue transactions;
-    private final ThreadPoolExecutor messageThread = VerifierPool.pool("stranger-verifier", 1, 2 * QUEUE);
-    private final ThreadPoolExecutor transactionThread = VerifierPool.pool("stranger-transactions", 1, 2 * QUEUE);
+    private final ThreadPoolExecutor messageThread = VerifierPool.pool("untrusted-verifier", 1, 2 * QUEUE);
+    private final ThreadPoolExecutor transactionThread = VerifierPool.pool("untrusted-transactions", 1, 2 * QUEUE);
     private final StrangerPace pace;
     private final Predicate<Transaction> unwanted;
     private final PerPeer<PeerId, PeriodQuota> quotas;
@@ -75,7 +75,7 @@ final class StrangerVerifiers implements AutoCloseable {
     StrangerVerifiers(
             Check check,
             StrangerPace pace,
-            Beat beat,
+            BatchTimer batchTimer,
             Predicate<Transaction> unwanted,
             Supplier<CoreShare> shares,
             UnverifiedMemory memory,
@@ -84,7 +84,7 @@ final class StrangerVerifiers implements AutoCloseable {
         this.verifiedBytes = memory.of(Holder.UNTRUSTED_INBOX);
         this.messageShare = shares.get();
         this.transactionShare = shares.get();
-        this.beat = beat;
+        this.batchTimer = batchTimer;
         this.check = check;
         this.unwanted = unwanted;
         this.pace = pace;
@@ -134,21 +134,21 @@ final class StrangerVerifiers implements AutoCloseable {
                         MessageFootprint.of(message),
                         () -> verify(from, message, price),
                         dropped::incrementAndGet));
-        VerifierPool.execute(transactionThread, this::verifyAtNextBeat);
+        VerifierPool.execute(transactionThread, this::verifyInNextBatch);
     }
 
-    private void verifyAtNextBeat() {
+    private void verifyInNextBatch() {
         try {
             Optional<PacedQueue.Task> next = transactions.take();
             if (next.isPresent()) {
-                beat.await();
+                batchTimer.await();
             }
-            // What is paid while these are verified waits for the next beat.
+            // What is paid while these are verified waits for the next batch.
             List<PacedQueue.Task> paid = new ArrayList<>();
             for (; next.isPresent(); next = transactions.poll()) {
                 paid.add(next.get());
             }
-            // A transaction that is dropped gets its price back, so the price is no limit on the time to look at it.
+            // A transaction that is dropped gets its price back, so the price does not limit the time to look at it.
             paid.forEach(task -> transactionShare.run(task.run()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the node stops

@@ -179,7 +179,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 new Pool("verifier", threads, CONSENSUS_QUEUE, memory.of(Holder.TRUSTED_CONSENSUS), Runnable::run);
         this.bulkPool = new Pool("bulk-verifier", threads, BULK_QUEUE, memory.of(Holder.TRUSTED_BULK), Runnable::run);
         this.untrustedBlockPool = new Pool(
-                "stranger-blocks",
+                "untrusted-blocks",
                 threads,
                 BULK_QUEUE,
                 memory.of(Holder.UNTRUSTED_BLOCKS),
@@ -188,7 +188,7 @@ public final class VerifierPool implements Observer, AutoCloseable {
                 (from, message, taken) -> check(from, message, Inbox.Lane.UNTRUSTED, taken),
                 new StrangerPace(() -> latestSet().map(ValidatorSet::size).orElse(1), pooled::contains),
                 () -> Thread.sleep(latestSet()
-                        .map(set -> StrangerPace.millisToBeat(set, System.currentTimeMillis()))
+                        .map(set -> StrangerPace.millisToNextBatch(set, System.currentTimeMillis()))
                         .orElse(0L)),
                 unwanted,
                 () -> new CoreShare(UNTRUSTED_MESSAGE_COST, isValidator, shedding),

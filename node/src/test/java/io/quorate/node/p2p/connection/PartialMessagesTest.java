@@ -28,22 +28,22 @@ class PartialMessagesTest {
     private final PartialMessages partial = new PartialMessages(new ByteBudget(LIMIT), nanos::get);
 
     @Test
-    void theOldestMessageOfAStrangerIsDroppedFirst() {
+    void theOldestMessageOfAnUntrustedPeerIsDroppedFirst() {
         Reassembly validator = reassembly(false);
         fill(validator, LONG - Frame.CHUNK_BYTES);
-        List<Reassembly> strangers = new ArrayList<>();
+        List<Reassembly> untrustedPeers = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            strangers.add(reassembly(true));
-            fill(strangers.get(i), LONG - Frame.CHUNK_BYTES);
+            untrustedPeers.add(reassembly(true));
+            fill(untrustedPeers.get(i), LONG - Frame.CHUNK_BYTES);
             assertThat(partial.bytes()).isLessThanOrEqualTo(LIMIT);
         }
 
         assertThat(finish(validator))
                 .hasValueSatisfying(whole -> assertThat(whole).hasSize(LONG));
-        assertThat(finish(strangers.get(19))).isPresent();
-        assertThat(finish(strangers.get(0))).isEmpty();
-        fill(strangers.get(0), LONG - Frame.CHUNK_BYTES);
-        assertThat(finish(strangers.get(0)))
+        assertThat(finish(untrustedPeers.get(19))).isPresent();
+        assertThat(finish(untrustedPeers.get(0))).isEmpty();
+        fill(untrustedPeers.get(0), LONG - Frame.CHUNK_BYTES);
+        assertThat(finish(untrustedPeers.get(0)))
                 .as("the next message of the same peer")
                 .isPresent();
     }
@@ -73,8 +73,8 @@ class PartialMessagesTest {
         assertThat(partial.bytes()).isZero();
     }
 
-    private Reassembly reassembly(boolean stranger) {
-        return new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> stranger, tasks::add);
+    private Reassembly reassembly(boolean untrusted) {
+        return new Reassembly(MessageCodec.within(Limits.WIDEST), Priority.BULK, partial, () -> untrusted, tasks::add);
     }
 
     private void runTasks() {

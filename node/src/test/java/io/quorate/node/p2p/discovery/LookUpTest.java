@@ -101,7 +101,7 @@ class LookUpTest {
 
     @Test
     @Tag("full")
-    void everyValidatorIsFoundWithinSecondsThoughAFifthOfAllNodesLie() {
+    void everyValidatorIsFoundWithinSecondsThoughAFifthOfAllNodesAreMalicious() {
         List<Node> nodes = IntStream.range(0, NODES).mapToObj(Node::new).toList();
         Set<PublicKey> validators =
                 nodes.stream().flatMap(node -> node.validator().stream()).collect(Collectors.toSet());

@@ -69,7 +69,7 @@ class MulticastDnsTest {
 
     @Test
     @Tag("full")
-    void aStrangerOnTheNetworkNeitherFillsTheBookNorKeepsOthersOut() throws IOException {
+    void anUntrustedPeerOnTheNetworkNeitherFillsTheBookNorKeepsOthersOut() throws IOException {
         ChainId chain = chain(3);
         Random random = new Random(5);
         try (TestPeer alice = start(1, chain);
@@ -173,7 +173,7 @@ class MulticastDnsTest {
                         .encodeToString(PeersMessage.of(List.of(record)).encode())));
         String service = MulticastDns.service(chain);
         String name = key.peerId() + "." + service;
-        HostInfo host = HostInfo.newHostInfo(InetAddress.getLoopbackAddress(), null, "stranger");
+        HostInfo host = HostInfo.newHostInfo(InetAddress.getLoopbackAddress(), null, "untrusted");
         return List.of(
                 new DNSRecord.Service(name, CLASS_IN, true, TTL_SECONDS, 0, 0, 9, host.getName()),
                 new DNSRecord.Text(name, CLASS_IN, true, TTL_SECONDS, text),

@@ -135,7 +135,7 @@ class PeerBookTest {
 
     /** network.md, Discovery: a validator is never pushed out, whoever told of it. */
     @Test
-    void aValidatorKeepsItsPlaceUntilItLeavesTheSetOrMoves() throws UnknownHostException {
+    void aValidatorKeepsItsEntryUntilItLeavesTheSetOrMoves() throws UnknownHostException {
         PeerRecord validator = validatorRecord(1, 1, "192.0.2.1");
         book.learn(validator, HERE);
         assertThat(book.validators()).isEmpty();
@@ -334,15 +334,15 @@ class PeerBookTest {
     }
 
     @Test
-    void longRecordsOfStrangersDoNotCrowdOutThoseOfValidators() {
+    void longRecordsOfUntrustedPeersDoNotCrowdOutThoseOfValidators() {
         PeerRecord validator = validatorRecord(1, 1, "192.0.2.1");
         book.validators(Set.of(VALIDATOR.publicKey()));
         book.learn(validator, THERE);
         Multiaddr longName = Multiaddr.parse("/dns4/" + "abcdefghi.".repeat(24) + "/tcp/1");
         for (int i = 10; i < 50; i++) {
-            PeerRecord stranger = PeerRecord.sign(TestPeer.identity(i), 1, Collections.nCopies(4, longName));
-            book.learn(stranger, HERE);
-            book.sentByPeer(stranger.peer());
+            PeerRecord untrusted = PeerRecord.sign(TestPeer.identity(i), 1, Collections.nCopies(4, longName));
+            book.learn(untrusted, HERE);
+            book.sentByPeer(untrusted.peer());
         }
 
         assertThat(PeersMessage.decode(PeersMessage.of(peerExchange.recordsToSend(LISTEN))

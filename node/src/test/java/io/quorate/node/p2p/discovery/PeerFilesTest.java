@@ -281,7 +281,7 @@ class PeerFilesTest {
             try (TestPeer alice =
                     TestPeer.start(1, config -> TestPeer.config(port).withDirectory(directory))) {
                 alice.awaitConnected(bob);
-                alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a block of lies");
+                alice.network().penalize(bob.id(), PeerFault.INVALID_BLOCK, "a forged block");
                 alice.await(Event.Disconnected.class, event -> true);
             }
             try (TestPeer alice =

@@ -17,7 +17,7 @@ class ReputationTest {
     private final Reputation reputation = new Reputation(clock, Duration.ofMinutes(1), Duration.ofHours(24));
 
     @Test
-    void pointsHalveEveryTenMinutes() {
+    void thePenaltyScoreHalvesEveryTenMinutes() {
         assertThat(reputation.penaltyScore(BOB)).isZero();
         assertThat(reputation.penalize(BOB, PeerFault.MALFORMED)).isEmpty();
         assertThat(reputation.penaltyScore(BOB)).isEqualTo(60);
@@ -30,7 +30,7 @@ class ReputationTest {
     }
 
     @Test
-    void aBanClearsThePoints() {
+    void aBanClearsThePenaltyScore() {
         assertThat(reputation.penalize(BOB, PeerFault.WRONG_CHAIN)).isPresent();
         assertThat(reputation.banned(BOB)).isPresent();
         assertThat(reputation.penaltyScore(BOB)).isZero();

@@ -25,7 +25,7 @@ class CoreShareTest {
     }
 
     @Test
-    void aValidatorGivesStrangersATenthOfACore() {
+    void aValidatorGivesUntrustedPeersATenthOfACore() {
         assertThat(timeForTenSecondsOfWork(true)).isBetween(Duration.ofSeconds(98), Duration.ofSeconds(100));
     }
 

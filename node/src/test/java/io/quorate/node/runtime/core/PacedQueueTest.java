@@ -85,7 +85,7 @@ class PacedQueueTest {
         for (int host = 0; host < 4; host++) {
             for (int key = 0; key < 6; key++) {
                 for (int i = 0; i < 10; i++) {
-                    add(queue, new PeerId("eve " + host + key), origin("eve", "eve " + host), "dear", 100);
+                    add(queue, new PeerId("eve " + host + key), origin("eve", "eve " + host), "expensive", 100);
                 }
             }
         }
@@ -102,7 +102,7 @@ class PacedQueueTest {
         assertThat(ran.stream().filter("cheap"::equals))
                 .as("half the rate belongs to its network")
                 .hasSize(3_000);
-        assertThat(ran.stream().filter("dear"::equals).count())
+        assertThat(ran.stream().filter("expensive"::equals).count())
                 .as("the others get the rest")
                 .isBetween(8L, 30L);
     }

@@ -50,21 +50,21 @@ class StrangerPaceTest {
     }
 
     @Test
-    void validatorsShareABeatAtWhichTwoBlocksStayWithinTheRate() {
+    void validatorsShareABatchIntervalAtWhichTwoBlocksStayWithinTheRate() {
         ValidatorSet set = Chains.load("local4").validators();
         assertThat(StrangerPace.blockBytes(set)).isEqualTo(1_536);
-        assertThat(LongStream.of(23_000, 23_001, 23_022).map(now -> now + StrangerPace.millisToBeat(set, now)))
+        assertThat(LongStream.of(23_000, 23_001, 23_022).map(now -> now + StrangerPace.millisToNextBatch(set, now)))
                 .containsOnly(23_023L);
     }
 
     @Test
-    void transactionsThatComeOneByOneArePassedOnTogetherAtTheBeat() throws InterruptedException {
-        Semaphore beats = new Semaphore(0);
+    void transactionsThatComeOneByOneAreForwardedInOneBatch() throws InterruptedException {
+        Semaphore batches = new Semaphore(0);
         BlockingQueue<Message> passed = new LinkedBlockingQueue<>();
         try (StrangerVerifiers verifiers = new StrangerVerifiers(
                 (from, message, taken) -> passed.add(message),
                 pace,
-                beats::acquire,
+                batches::acquire,
                 futile -> false,
                 () -> new CoreShare(1, () -> false, () -> 1),
                 new UnverifiedMemory(1 << 20),
@@ -73,12 +73,12 @@ class StrangerPaceTest {
                 Message one = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i)));
                 verifiers.add(new PeerId("eve"), Origin.UNKNOWN, one, 1);
             }
-            while (!beats.hasQueuedThreads() && passed.isEmpty()) {
+            while (!batches.hasQueuedThreads() && passed.isEmpty()) {
                 Thread.onSpinWait();
             }
             assertThat(passed).isEmpty();
 
-            beats.release();
+            batches.release();
             for (int i = 0; i < 3; i++) {
                 assertThat(passed.poll(1, TimeUnit.MINUTES)).isNotNull();
             }

@@ -57,7 +57,7 @@ class VerifierPoolTest {
     private static final Genesis GENESIS = Chains.load("local4");
     private static final PeerId BOB = new PeerId("12D3bob");
     private static final PeerId CHARLIE = new PeerId("12D3charlie");
-    /** A stranger: neither a validator nor reserved. */
+    /** An untrusted peer: neither a validator nor reserved. */
     private static final PeerId EVE = new PeerId("12D3eve");
 
     /** The threads that verified a signature, in order. */
@@ -169,8 +169,8 @@ class VerifierPoolTest {
     @Test
     void theNumberOfTrackedPeersIsLimited() {
         for (int i = 0; i < 3 * PerPeer.LIMIT; i++) {
-            verifierPool.receive(new PeerId("stranger " + i), new Message.RangeRequest(new Height(1), 1));
-            verifierPool.receive(new PeerId("stranger " + i), vote(1, i + 1));
+            verifierPool.receive(new PeerId("untrusted " + i), new Message.RangeRequest(new Height(1), 1));
+            verifierPool.receive(new PeerId("untrusted " + i), vote(1, i + 1));
         }
         assertThat(verifierPool.peers()).isLessThanOrEqualTo(PerPeer.LIMIT);
     }
@@ -187,7 +187,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aStrangersTransactionThatIsLongerThanAnyClientsIsDropped() {
+    void anUntrustedPeersTransactionThatIsLongerThanAnyClientsIsDropped() {
         Message tooLong = new Message.TransactionsMessage(Optional.empty(), List.of(transaction(1 << 20)));
 
         verifierPool.receive(BOB, tooLong);
@@ -226,7 +226,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void aStrangersMessagesCountInTheBudgetUntilItLeaves() {
+    void anUntrustedPeersMessagesCountInTheBudgetUntilItLeaves() {
         verificationGate = new CountDownLatch(1);
         for (int i = 0; i < 20; i++) {
             verifierPool.receive(EVE, proposal(1));
@@ -305,24 +305,24 @@ class VerifierPoolTest {
     }
 
     @Test
-    void strangersDoNotDelayTrustedPeers() throws InterruptedException {
+    void untrustedPeersDoNotDelayTrustedPeers() throws InterruptedException {
         verificationGate = new CountDownLatch(1);
         for (int i = 0; i < 1_000; i++) {
             verifierPool.receive(EVE, new Message.TransactionsMessage(Optional.empty(), List.of(transaction(i))));
             verifierPool.receive(EVE, vote(1, i + 1));
         }
-        Thread strangers = verifyingThreads.poll(1, TimeUnit.MINUTES);
+        Thread untrustedPeers = verifyingThreads.poll(1, TimeUnit.MINUTES);
         verifierPool.receive(BOB, proposal(1));
 
         assertThat(verifyingThreads.poll(1, TimeUnit.MINUTES))
                 .as("the thread that checks the proposal")
-                .isNotEqualTo(strangers);
+                .isNotEqualTo(untrustedPeers);
         assertThat(verifyingThreads).isEmpty();
         verificationGate.countDown();
     }
 
     @Test
-    void aStrangersBlocksTakeNeitherTheRoomNorTheThreadsOfAValidatorsBlocks() throws InterruptedException {
+    void anUntrustedPeersBlocksTakeNeitherTheRoomNorTheThreadsOfAValidatorsBlocks() throws InterruptedException {
         verificationGate = new CountDownLatch(1);
         List<Transaction> body = List.of(longTransaction());
         BlockHeader header = header(
@@ -342,7 +342,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void inAFloodTheBlocksOfStrangersHaveOnlyTheirReserve() {
+    void inAFloodTheBlocksOfUntrustedPeersHaveOnlyTheirReserve() {
         verificationGate = new CountDownLatch(1);
         assertThat(memory.of(Holder.RPC).tryReserve(Holder.RPC.limit())).isTrue();
         List<Transaction> body = List.of(longTransaction());
@@ -457,7 +457,7 @@ class VerifierPoolTest {
     }
 
     @Test
-    void keptMessagesOfStrangersStayOnTheStrangersThread() throws InterruptedException {
+    void keptMessagesOfUntrustedPeersStayOnTheUntrustedPeersThread() throws InterruptedException {
         for (int view = 1; view <= 20; view++) {
             verifierPool.receive(EVE, vote(2, view));
         }
@@ -471,12 +471,12 @@ class VerifierPoolTest {
         for (int i = 0; i < 20; i++) {
             Thread checker = verifyingThreads.poll(1, TimeUnit.MINUTES);
             assertThat(checker).isNotNull();
-            assertThat(checker.getName()).startsWith("stranger-verifier");
+            assertThat(checker.getName()).startsWith("untrusted-verifier");
         }
     }
 
     @Test
-    void theFaultsOfAStrangerWaitBehindTheVotesOfValidators() {
+    void theFaultsOfAnUntrustedPeerWaitBehindTheVotesOfValidators() {
         Vote ofNobody = new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(99), Signature.of(new byte[64]));
         verifierPool.receive(EVE, new Message.VoteMessage(ofNobody));
         while (inbox.isEmpty()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What callers from other machines can make a node hold and store. */
-class StrangersCallsTest {
+class AnonymousCallsTest {
     @TempDir
     Path directory;
 
@@ -78,7 +78,7 @@ class StrangersCallsTest {
     }
 
     @Test
-    void callersWithoutATokenAddToTheChainNoFasterThanStrangers() {
+    void callersWithoutATokenAddToTheChainNoFasterThanUntrustedPeers() {
         RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             assertThat(taken(rpc, 40, i -> "10.0.0." + i))

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.PartialAnswers;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
@@ -159,7 +163,7 @@ class LyingNodeTest {
             result.putObject("receipt")
                     .put("ok", false)
                     .put("operation", 0)
-                    .put("code", "NOT_OWNER")
+                    .put("module", "kv").put("code", "NOT_OWNER")
                     .put("details", "02");
             return result;
         });
@@ -175,8 +179,9 @@ class LyingNodeTest {
         String topic = name("topic");
         succeeds("register", instance);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
-        byzantine()
-                .answer("system.get_state", "{\"result\":{\"decision\":{\"status\":\"DECIDED\",\"result\":\"yes\"}}}");
+        ObjectNode invented = Json.object();
+invented.putObject("decision").put("status", "DECIDED").put("result", "yes");
+byzantine().answer("system.get_state", "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
                     "gate",
@@ -238,7 +243,7 @@ class LyingNodeTest {
             in(result, "/claim")
                     .put("ok", false)
                     .put("operation", 0)
-                    .put("code", "NOT_OWNER")
+                    .put("module", "kv").put("code", "NOT_OWNER")
                     .put("details", "02");
             return result;
         });
@@ -301,7 +306,7 @@ class LyingNodeTest {
                                 exchange,
                                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"id\":\""
                                         + truth.at("/error/data/txId").asText()
-                                        + "\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"00\"]}}}"));
+                                        + "\",\"status\":\"EXECUTED\",\"height\":7,\"receipt\":{\"ok\":true,\"results\":[\"00\"]}}}"));
         byzantine().lie("chain.receipt", (exchange, truth) -> {
             ObjectNode answer = Rpc.JSON.createObjectNode();
             ObjectNode forged = receipt.deepCopy();
@@ -370,7 +375,7 @@ class LyingNodeTest {
     @Test
     void aForgedChainTimeIsRefused() {
         for (String time : List.of("4000000000000", "9223372036854775807", "-1", "\"noon\"", "1e300")) {
-            byzantine().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":" + time + "}}");
+            byzantine().change("chain.head", head -> head.putRawValue("timeMillis", new RawValue(time)));
             for (String[] words : List.of(
                     new String[] {"kv", "put", name("key"), "v"},
                     new String[] {"open", name("topic"), "--until", "1h"})) {
@@ -478,7 +483,7 @@ class LyingNodeTest {
                 .hasMessageContaining("a different transaction");
         byzantine().change("tx.wait", result -> result.put("height", -1));
         assertThatThrownBy(() -> client.await(transaction, Duration.ZERO)).isInstanceOf(IOException.class);
-        byzantine().answer("chain.head", "{\"result\":{\"height\":5,\"timeMillis\":4000000000000}}");
+        byzantine().change("chain.head", head -> head.put("timeMillis", 4_000_000_000_000L));
         assertThatThrownBy(() -> client.expiry(Duration.ofMinutes(2)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("ahead of the local clock");

@@ -162,7 +162,7 @@ class ModuleCommandsTest {
             --module DIR/keystore/me.json                         | it is not a jar
             --module DIR/counter.jar --module DIR/counter.jar     | module named counter
             --module DIR/counter.jar --module-settings counter=-1 | the step is negative
-            --module-settings counter=1                           | no module "counter"
+            --module-settings counter=1                           | unknown module "counter"
             --module-settings kv={"keys":1}                       | expected {maxKeys
             --module-settings kv=@DIR/none                        | cannot read
             """)

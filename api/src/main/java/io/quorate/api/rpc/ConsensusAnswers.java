@@ -1,6 +1,7 @@
 package io.quorate.api.rpc;
 
 import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
@@ -218,7 +219,8 @@ public final class ConsensusAnswers {
             @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED, DISK_STALLED or STOPPED")
             String progress,
 
-            @Doc("NO_VALIDATOR, ASKING, LISTENING, SIGNING, SILENCED, WRONG_KEY or STOPPED: whether it votes")
+            @Doc("whether it votes")
+            @Values(oneOf = {"NO_VALIDATOR", "ASKING", "LISTENING", "SIGNING", "SILENCED", "WRONG_KEY", "STOPPED"})
             String signing,
 
             @Doc("IDLE, PROPOSING, VOTING, COMMITTING or FINALIZED")

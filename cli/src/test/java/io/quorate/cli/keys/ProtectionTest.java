@@ -191,7 +191,7 @@ class ProtectionTest {
 
         CommandResult otherChain = run("import", to, "local4", "--in");
         assertThat(otherChain.status()).isEqualTo(1);
-        assertThat(otherChain.err()).contains("history.json is of chain " + CHAIN + ", not ");
+        assertThat(otherChain.err()).contains("history.json belongs to chain " + CHAIN + ", not ");
         CommandResult otherKey = run("import", to, "local", "--in");
         assertThat(otherKey.status()).isEqualTo(1);
         assertThat(otherKey.err()).contains("history.json belongs to validator key ");
@@ -269,7 +269,7 @@ class ProtectionTest {
                 "{}",
                 good + good,
                 good.replace("\"floor\"", "\"floor\":{\"epoch\":9,\"view\":9},\"floor\""),
-                good.replace("history 2", "history 1"),
+                good.replace("history-1", "history-2"),
                 good.replace("\"floor\"", "\"flor\""),
                 good.replace("nullify", "abstain"),
                 good.replace("\"view\":6", "\"view\":-6"),

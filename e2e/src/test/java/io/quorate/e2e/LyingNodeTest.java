@@ -163,7 +163,8 @@ class LyingNodeTest {
             result.putObject("receipt")
                     .put("ok", false)
                     .put("operation", 0)
-                    .put("module", "kv").put("code", "NOT_OWNER")
+                    .put("module", "kv")
+                    .put("code", "NOT_OWNER")
                     .put("details", "02");
             return result;
         });
@@ -180,8 +181,11 @@ class LyingNodeTest {
         succeeds("register", instance);
         succeeds("vote", "--instance", instance, "--decision", topic, "--value", "no", "--total-instances", "2");
         ObjectNode invented = Json.object();
-invented.putObject("decision").put("status", "DECIDED").put("result", "yes");
-byzantine().answer("system.get_state", "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
+        invented.putObject("decision").put("status", "DECIDED").put("result", "yes");
+        byzantine()
+                .answer(
+                        "system.get_state",
+                        "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
                     "gate",
@@ -243,7 +247,8 @@ byzantine().answer("system.get_state", "{\"result\":" + PartialAnswers.complete(
             in(result, "/claim")
                     .put("ok", false)
                     .put("operation", 0)
-                    .put("module", "kv").put("code", "NOT_OWNER")
+                    .put("module", "kv")
+                    .put("code", "NOT_OWNER")
                     .put("details", "02");
             return result;
         });

@@ -256,7 +256,7 @@ class VotingOverRpcTest {
             touch shown.txt
             script -qefc "quorate COMMIT --rpc $NODE" shown.txt <keys >/dev/null &
             exec 3>keys
-            until grep -q 'not shown' shown.txt; do sleep 0.1; done
+            until grep -q 'Value (hidden)' shown.txt; do sleep 0.1; done
             echo aubergine >&3
             wait $!
             cat shown.txt

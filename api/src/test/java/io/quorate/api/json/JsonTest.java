@@ -56,9 +56,9 @@ class JsonTest {
             'name':'a',   | ``                   | name: is missing
             'a'           | null                 | name: must be a string
             'a'           | '\\ud800'            | name: is not well-formed Unicode
-            2             | '2'                  | items[0].count: must be a whole number
-            2             | 2.0                  | items[0].count: must be a whole number
-            2             | 10                   | items[0].count: is from 1 to 9
+            2             | '2'                  | items[0].count: must be an integer
+            2             | 2.0                  | items[0].count: must be an integer
+            2             | 10                   | items[0].count: must be between 1 and 9
             [{'count':2}] | {'count':2}          | items: must be an array
             '6a'          | '6'                  | proof: must be a string of hexadecimal digits
             7             | 7,'limit':4294967297 | limit: 4294967297 is out of range

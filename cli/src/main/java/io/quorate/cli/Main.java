@@ -147,7 +147,7 @@ public final class Main {
         Command command = named
                 ? Command.byId(first)
                         .orElseThrow(() -> OperatorException.usage("unknown command \"" + first + "\"; "
-                                + Nearest.hint(first, Command.ids()) + " See quorate --help"))
+                                + Nearest.hint(first, Command.ids()) + " (see quorate --help)"))
                 : Command.NODE;
         CommandLine line = commandLine(command, context, words.size() > 1 ? words.get(1) : "");
         line.setParameterExceptionHandler((e, arguments) ->

@@ -40,7 +40,7 @@ class MainTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        nod                                | unknown command "nod"; did you mean "node"? See quorate --help
+        nod                                | unknown command "nod"; did you mean "node"? (see quorate --help)
         --prot 3                           | node: unknown option --prot; did you mean --port? (see quorate node --help)
         node extra                         | node: unexpected argument "extra" (see quorate node --help)
         --alice --bob                      | --alice and --bob are mutually exclusive

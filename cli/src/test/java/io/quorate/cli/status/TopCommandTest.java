@@ -40,7 +40,7 @@ class TopCommandTest {
                 PartialAnswers.parse(state, ConsensusReport.class),
                 PartialAnswers.parse(parse(VALIDATORS), Validators.class),
                 PartialAnswers.parse(parse(PEERS), Peers.class),
-                PartialAnswers.parse(parse("{}"), Health.class));
+                PartialAnswers.parse(parse("{\"signing\": \"SIGNING\"}"), Health.class));
     }
 
     @Test

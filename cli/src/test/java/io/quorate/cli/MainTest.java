@@ -44,7 +44,7 @@ class MainTest {
         --prot 3                           | node: unknown option --prot; did you mean --port? (see quorate node --help)
         node extra                         | node: unexpected argument "extra" (see quorate node --help)
         --alice --bob                      | --alice and --bob are mutually exclusive
-        --tmp --base-path /x               | --base-path and --tmp contradict each other: give one of them
+        --tmp --base-path /x               | --base-path and --tmp are mutually exclusive: use only one
         --port abc                         | --port: "abc" is not a port: give a number from 0 to 65535
         --port                             | node: missing required parameter for option '--port' (PORT) (see quorate node --help)
         vote --instance a --decison x --value y | vote: unknown option --decison; did you mean --decision? (see quorate vote --help)

@@ -116,7 +116,7 @@ class OperatorErrorsTest {
     @CsvSource(delimiter = '|', textBlock = """
             --chain local --prot 30333             | unknown option --prot; did you mean --port?
             --alice --bob --chain local            | --alice and --bob are mutually exclusive
-            --chain local --tmp --base-path x      | --base-path and --tmp contradict each other: give one of them
+            --chain local --tmp --base-path x      | --base-path and --tmp are mutually exclusive: use only one
             --chain locl                           | there is no chain "locl"; did you mean "local"?
             --chain local --port 99999             | --port: "99999" is not a port: give a number from 0 to 65535
             --chain local --bootnodes localhost:30 | --bootnodes

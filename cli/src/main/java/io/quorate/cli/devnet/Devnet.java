@@ -1,6 +1,7 @@
 package io.quorate.cli.devnet;
 
 import io.quorate.cli.genesis.DevelopmentMembers;
+import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Terminal;
@@ -108,6 +109,7 @@ final class Devnet implements AutoCloseable {
         DevelopmentKeys[] builtIn = DevelopmentKeys.values();
         if (index < builtIn.length) {
             DevelopmentKeys keys = builtIn[index];
+            BasePathOption.checkFormat(directory.resolve(keys.id()));
             return new Identity(keys.id(), keys.node(), DevelopmentMembers.of(keys, votes), List.of("--" + keys.id()));
         }
         String name = "validator-" + (index + 1);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.cli.options.AccountOptions;
+import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.DevelopmentKeyOptions;
 import io.quorate.cli.options.KeystorePassphrase;
 import io.quorate.cli.options.SchemeOption;
@@ -22,7 +23,6 @@ import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.p2p.identity.PeerIds;
-import io.quorate.storage.BasePath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -161,9 +161,7 @@ public final class KeyCommand {
     }
 
     private int store(KeystoreOptions keystore, String name, KeyEntry entry, boolean json) {
-        if (BasePath.isIn(keystore.basePath)) {
-            BasePath.checkFormat(keystore.basePath);
-        }
+        BasePathOption.checkFormat(keystore.basePath);
         try (KeystorePassphrase keystorePassphrase = keystore.passphrase(terminal, true)) {
             keystore.keystore().store(name, entry, keystorePassphrase.passphrase());
         }

@@ -1,6 +1,7 @@
 package io.quorate.cli.options;
 
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.port.StorageException;
 import io.quorate.storage.BasePath;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -25,5 +26,16 @@ public final class BasePathOption {
             throw OperatorException.failure("no node data in " + path + ": check --base-path");
         }
         return path;
+    }
+
+    /** Refuses a base path of another format, for commands that write into it without locking it. */
+    public static void checkFormat(Path path) {
+        try {
+            if (BasePath.isIn(path)) {
+                BasePath.checkFormat(path);
+            }
+        } catch (StorageException e) {
+            throw OperatorException.failure(String.valueOf(e.getMessage()), e);
+        }
     }
 }

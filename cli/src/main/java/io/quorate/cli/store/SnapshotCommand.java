@@ -138,6 +138,7 @@ public record SnapshotCommand(Terminal terminal) {
 
     /** The base path itself, or its newest snapshot if a node uses it. */
     private static BasePath newest(Path path) {
+        BasePath.checkFormat(path); // a snapshot is no remedy for another format
         try {
             return BasePath.openReadOnly(path);
         } catch (StorageException inUse) {

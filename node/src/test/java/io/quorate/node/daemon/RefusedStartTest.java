@@ -66,7 +66,7 @@ class RefusedStartTest {
     @ParameterizedTest
     @CsvSource({
         "chain, local, holds chain",
-        "halt-height, 1, is past",
+        "halt-height, 1, has been passed",
         "validator, true, no validator key",
         "trusted, 1:1111111111111111111111111111111111111111111111111111111111111111, followed a fork",
         "listen-addr, 192.0.2.1, cannot listen"
@@ -80,7 +80,7 @@ class RefusedStartTest {
     void forATakenPort(String name) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertRefused(
-                    Map.of(name, String.valueOf(taken.getLocalPort())), "is taken: choose another with --" + name);
+                    Map.of(name, String.valueOf(taken.getLocalPort())), "is in use: choose another with --" + name);
         }
     }
 

@@ -184,4 +184,20 @@ class ModuleCommandsTest {
                 .contains(reason);
         assertThat(directory.resolve("base")).doesNotExist();
     }
+
+    @Test
+    void simulateSendsRandomCallsAndItsTraceReplays() {
+        CommandResult result = run("simulate --nodes 4 --faulty 1 --module DIR/counter.jar --trace DIR/run.trace");
+
+        assertThat(result.status()).as(result.err()).isZero();
+        assertThat(result.err()).containsPattern("Random calls of the modules: \\{.*OK=\\d+");
+        output("replay DIR/run.trace");
+    }
+
+    @Test
+    void devnetChecksTheSettingsBeforeItStartsAnything() {
+        assertThat(error("devnet --base-path DIR/net --module-settings kv={'maxKeys':-1}"))
+                .contains("module kv rejects its settings");
+        assertThat(directory.resolve("net")).doesNotExist();
+    }
 }

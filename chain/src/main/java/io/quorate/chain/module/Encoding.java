@@ -78,12 +78,13 @@ public final class Encoding {
      * @throws IllegalArgumentException if it has an unpaired surrogate
      */
     public static byte[] utf8(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        // getBytes replaces unpaired surrogates, so the comparison detects them. A strict encoder is much slower.
-        if (!new String(bytes, StandardCharsets.UTF_8).equals(text)) {
-            throw new IllegalArgumentException("a text has half a surrogate pair, which UTF-8 cannot hold");
+        // getBytes would replace it silently, and a strict encoder is much slower.
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at)) && Character.isBmpCodePoint(text.codePointAt(at++))) {
+                throw new IllegalArgumentException("a string has an unpaired surrogate, which UTF-8 cannot encode");
+            }
         }
-        return bytes;
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     @SuppressWarnings("unchecked") // a message's parser makes messages of its type

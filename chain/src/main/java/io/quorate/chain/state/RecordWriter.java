@@ -74,7 +74,7 @@ public final class RecordWriter {
     /**
      * Appends a length and the UTF-8 bytes.
      *
-     * @throws IllegalArgumentException if the text has half a surrogate pair
+     * @throws IllegalArgumentException if the text has an unpaired surrogate
      */
     public RecordWriter text(String text) {
         return bytes(Encoding.utf8(text));

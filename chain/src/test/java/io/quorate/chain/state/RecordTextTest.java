@@ -27,7 +27,7 @@ class RecordTextTest {
     void unpairedSurrogatesAreRefused(String text) {
         assertThatThrownBy(() -> Encoding.utf8(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("half a surrogate pair");
+                .hasMessageContaining("an unpaired surrogate");
     }
 
     /**

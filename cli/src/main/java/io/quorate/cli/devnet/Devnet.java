@@ -94,6 +94,10 @@ final class Devnet implements AutoCloseable {
                     "  %-9s process %d, RPC %s, metrics %s, log %s",
                     validator.name(), validator.pid(), validator.rpcUrl(), validator.metricsUrl(), validator.log());
         }
+        if (!validators.get(0).rpcUrl().endsWith(":" + FIRST_RPC_PORT)) {
+            terminal.print(
+                    "Port " + FIRST_RPC_PORT + " is in use: pass --rpc to commands, or they reach another process.");
+        }
         VotingPower power = new VotingPower((long) count * DevelopmentMembers.STAKE);
         long byzantineFaults = power.toleratedByzantine().units() / DevelopmentMembers.STAKE;
         long crashFaults = (power.units() - power.leastQuorum().units()) / DevelopmentMembers.STAKE;

@@ -75,6 +75,7 @@ public final class DevnetCommand implements Callable<Integer> {
             throw OperatorException.usage("--keep cannot be combined with --base-path, which is never deleted");
         }
         SignatureScheme scheme = votes.scheme();
+        modules.check("devnet");
         Path directory = directory();
         Devnet devnet = new Devnet(terminal, directory, basePath.isEmpty() && !keep, scheme, modules);
         Thread stopper = new Thread(devnet::close, "devnet-stop");

@@ -79,6 +79,13 @@ public final class NewModuleOptions {
         return specs;
     }
 
+    /** Checks the jars and the settings alone, before anything is started. */
+    public void check(String source) {
+        if (!isDefault()) {
+            check(GenesisFile.write(Chains.load("dev").withModules(specs())), source);
+        }
+    }
+
     /** Checks a new genesis file as a node would, and returns its content. */
     public Genesis check(byte[] file, String source) {
         Genesis genesis = GenesisFile.parse(file, source);

@@ -4,8 +4,6 @@ import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.cli.options.NewModuleOptions;
 import io.quorate.cli.terminal.Terminal;
-import io.quorate.node.config.Chains;
-import io.quorate.node.config.GenesisFile;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.simulator.module.ModuleSetup;
 import io.quorate.simulator.module.RandomCalls;
@@ -24,9 +22,7 @@ final class SimulatedModules {
 
     SimulatedModules(NewModuleOptions options) {
         List<ModuleSpec> specs = options.specs();
-        if (!options.isDefault()) {
-            options.check(GenesisFile.write(Chains.load("dev").withModules(specs)), "simulate");
-        }
+        options.check("simulate");
         List<ChainModule<?, ?, ?, ?>> added =
                 options.jars().stream().flatMap(jar -> jar.load().stream()).toList();
         RandomCalls calls = new RandomCalls(added.stream()

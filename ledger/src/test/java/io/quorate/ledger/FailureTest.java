@@ -31,7 +31,7 @@ class FailureTest {
 
     @Test
     void codesAndVariantsStayTheSame() {
-        Golden.check(
+        GoldenFiles.check(
                 "failures.txt",
                 Ledger.SCHEMAS.all().stream()
                         .flatMap(schema -> schema.failures().stream()

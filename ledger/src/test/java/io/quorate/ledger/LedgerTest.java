@@ -63,7 +63,7 @@ class LedgerTest {
                 MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
                         .toHex());
         roots.add(chain.root().toHex());
-        Golden.check("roots-of-values.txt", roots);
+        GoldenFiles.check("roots-of-values.txt", roots);
     }
 
     /** The same for lists, secret ballots, deadlines and prunings. */
@@ -108,7 +108,7 @@ class LedgerTest {
                 MerkleTree.root(results.stream().map(TransactionResult::toBytes).toList())
                         .toHex());
         roots.add(chain.root().toHex());
-        Golden.check("roots-of-decisions.txt", roots);
+        GoldenFiles.check("roots-of-decisions.txt", roots);
     }
 
     private static final Bytes NONCE = Bytes.of(new byte[Commitment.NONCE_BYTES]);

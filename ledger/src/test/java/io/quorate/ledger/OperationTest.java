@@ -110,7 +110,7 @@ class OperationTest {
     void theEncodingStaysTheSame() {
         assertThat(hex(new PutValue("k", Bytes.ofText("v"), Optional.of(new Expected.Absent()))))
                 .isEqualTo("0a026b76" + "120a" + "0a08" + "0a016b" + "120176" + "1801");
-        Golden.check(
+        GoldenFiles.check(
                 "operations.txt",
                 operations().stream()
                         .map(operation -> operation.getClass().getSimpleName() + " " + hex(operation))
@@ -273,7 +273,7 @@ class OperationTest {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> Ledger.result(Arrays.copyOf(bytes, bytes.length - 1)));
         }
-        Golden.check("results.txt", lines);
+        GoldenFiles.check("results.txt", lines);
     }
 
     private static final List<byte[]> ENCODED =

@@ -33,7 +33,7 @@ class StateEncodingTest {
                 new QuorumOperation.CastVote("a", "grouped", "yes", Optional.empty()),
                 new KvOperation.PutValue("key", Bytes.ofText("value"), Optional.empty()));
 
-        Golden.check("module-state.txt", lines(poll.chain.entries()));
+        GoldenFiles.check("module-state.txt", lines(poll.chain.entries()));
         assertThat(Decision.fromBytes(poll.chain.entries().get(LedgerQueries.decisionKey("grouped")))
                         .result(poll.chain.time()))
                 .contains("yes");
@@ -48,7 +48,7 @@ class StateEncodingTest {
         chain.succeed("a", new SubmitEvidence(chain.equivocation("b", chain.epoch(), 3)));
         chain.succeed("a", new SubmitEvidence(chain.collusion(chain.epoch(), 4, "b", "c", "d")));
 
-        Golden.check("staking-state.txt", lines(chain.entries()));
+        GoldenFiles.check("staking-state.txt", lines(chain.entries()));
     }
 
     private static List<String> lines(SortedMap<StateKey, byte[]> state) {

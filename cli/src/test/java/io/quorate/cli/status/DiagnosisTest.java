@@ -16,6 +16,7 @@ class DiagnosisTest {
             .put("waitingFor", "a proposal of bob")
             .put("finalizedHeight", 812)
             .put("sinceFinalizedMillis", 400)
+            .put("signing", "SIGNING")
             .put("peers", 2)
             .put("totalPower", 300)
             .put("connectedPower", 300)

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Compares lines with a golden file, which {@code -Dgolden.write=true} rewrites. */
-final class Golden {
-    private Golden() {}
+final class GoldenFiles {
+    private GoldenFiles() {}
 
     static void check(String name, List<String> lines) {
         Path file = Path.of("src/test/resources/io/quorate/ledger", name);

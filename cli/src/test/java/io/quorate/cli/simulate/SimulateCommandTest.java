@@ -130,7 +130,7 @@ class SimulateCommandTest {
                 .contains("WARNING: 5 Byzantine of 7 is more than this set tolerates: it takes 16")
                 .contains("SAFETY LOST: certificates of one view contradict each other")
                 .containsPattern("The evidence names \\d of 7, power \\d of 7: node ")
-                .containsPattern("what\\s+their\\s+disks\\s+show\\s+names");
+                .containsPattern("their\\s+disks\\s+implicates");
     }
 
     @Test

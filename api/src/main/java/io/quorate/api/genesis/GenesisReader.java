@@ -187,9 +187,9 @@ final class GenesisReader {
         require(
                 schema.name().equals(name) && schema.version() == entry.version(),
                 "the schema belongs to module " + schema.name() + " version " + schema.version());
-        Message settings = schema.decodeSettings(entry.settings()
-                .map(given -> Encoding.embed(ProtoJson.parse(schema.settings(), given)))
-                .orElse(ByteString.EMPTY));
+        Message settings = entry.settings()
+                .map(given -> ProtoJson.parseSettings(schema, given))
+                .orElse(schema.settings());
         if (settings instanceof QuorumProto.Settings quorum) {
             // A module cannot know the chain's scheme, or which keys are public.
             each(

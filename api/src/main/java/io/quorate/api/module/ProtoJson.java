@@ -3,6 +3,7 @@ package io.quorate.api.module;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -11,8 +12,11 @@ import io.quorate.api.json.Json;
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.ChainProto;
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -20,6 +24,9 @@ import java.util.stream.Collectors;
 
 /** Protobuf's standard JSON mapping: names in lowerCamelCase, 64-bit numbers as strings, bytes in Base64. Thread-safe. */
 public final class ProtoJson {
+    /** With this, a call and its result always fit into one WebSocket message. */
+    private static final int MAX_BOUNDED_CHARACTERS = 1 << 20;
+
     private ProtoJson() {}
 
     /**
@@ -44,23 +51,69 @@ public final class ProtoJson {
         }
     }
 
+    /**
+     * Reads the settings of a module, and fills in the defaults.
+     *
+     * @throws IllegalArgumentException as {@link #parse}, or if a default would replace a value that was given
+     */
+    public static Message parseSettings(ModuleSchema<?, ?, ?, ?> schema, JsonNode json) {
+        Message given = parse(schema.settings(), json);
+        for (FieldDescriptor field : schema.settings().getAllFields().keySet()) {
+            boolean named = !json.isObject() || json.has(field.getJsonName()) || json.has(field.getName());
+            if (named && !field.hasPresence() && !given.getAllFields().containsKey(field)) {
+                throw new IllegalArgumentException(QuotedName.shown(field.getJsonName())
+                        + " cannot be zero, false or empty: the module gives it a default, and it is not optional");
+            }
+        }
+        return schema.decodeSettings(Encoding.embed(given));
+    }
+
     /** Writes a message with its default values. One that has no JSON form, such as an unknown {@code Any}, becomes hex. */
     public static JsonNode of(Message message) {
+        return print(message, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #of(Message)}, but also hex if the JSON exceeds 2^20 characters. For messages that any sender can shape:
+     * default values can make the JSON a hundred times as long as the encoding.
+     */
+    public static JsonNode bounded(Message message) {
+        return print(message, MAX_BOUNDED_CHARACTERS);
+    }
+
+    private static JsonNode print(Message message, int maxCharacters) {
+        StringBuilder text = new StringBuilder();
+        Writer out = new Writer() {
+            @Override
+            public void write(char[] characters, int offset, int length) throws IOException {
+                if (length > maxCharacters - text.length()) {
+                    throw new IOException("the JSON is too long");
+                }
+                text.append(characters, offset, length);
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void close() {}
+        };
         try {
-            String text = JsonFormat.printer()
+            JsonFormat.printer()
                     .alwaysPrintFieldsWithNoPresence()
                     .sortingMapKeys()
-                    .print(message);
-            return Json.read(text.getBytes(StandardCharsets.UTF_8));
-        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+                    .omittingInsignificantWhitespace()
+                    .appendTo(message, out);
+            return Json.read(text.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException | IllegalArgumentException e) {
             return TextNode.valueOf(HexFormat.of().formatHex(Encoding.encode(message)));
         }
     }
 
-    /** Writes an encoded message; empty if it is not of the prototype's type. */
+    /** Writes an encoded message as {@link #bounded} does; empty if it is not of the prototype's type. */
     public static Optional<JsonNode> of(Message prototype, byte[] encoded) {
         try {
-            return Optional.of(of(Encoding.decode(prototype, encoded)));
+            return Optional.of(bounded(Encoding.decode(prototype, encoded)));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -2,9 +2,16 @@ package io.quorate.api.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.Message;
+import com.google.protobuf.SourceContext;
+import com.google.protobuf.Struct;
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.api.json.Json;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.module.ChainModule;
@@ -180,5 +187,37 @@ class ModuleLoadingTest {
         ModuleJar jar = jar(provider);
 
         assertRefused(genesis(jar, schema(1)), List.of(jar), reason);
+    }
+
+    private static Genesis withSettings(ModuleJar jar, Message defaults, String settings) throws IOException {
+        Empty none = Empty.getDefaultInstance();
+        ObjectNode file = GenesisFormat.tree(genesis(jar, ModuleSchema.of("tiny", 1, defaults, none, none, none)));
+        file.withObject("/modules/0")
+                .set("settings", Json.read(settings.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+        return GenesisFormat.parse(file.toString().getBytes(StandardCharsets.UTF_8), "it");
+    }
+
+    @Test
+    void theOrderOfAMapInTheSettingsDoesNotChangeTheChainId() throws IOException {
+        ModuleJar jar = jar("Tiny");
+        Struct type = Struct.getDefaultInstance();
+        Genesis sorted = withSettings(jar, type, "{'a':1,'b':[{'x':1,'y':2}]}");
+
+        assertThat(withSettings(jar, type, "{'b':[{'y':2,'x':1}],'a':1}").chain())
+                .isEqualTo(sorted.chain());
+        assertThat(withSettings(jar, type, "{'a':1,'b':[{'x':2,'y':1}]}").chain())
+                .isNotEqualTo(sorted.chain());
+    }
+
+    @Test
+    void aSettingOfZeroIsNotSilentlyReplacedByItsDefault() throws IOException {
+        ModuleJar jar = jar("Tiny");
+        Message defaults = SourceContext.newBuilder().setFileName("default").build();
+
+        assertThat(withSettings(jar, defaults, "{}").modules().get(0).settings())
+                .isEqualTo(defaults.toByteString());
+        assertThatThrownBy(() -> withSettings(jar, defaults, "{'fileName':''}"))
+                .hasMessageContaining("fileName cannot be zero");
+        assertThatThrownBy(() -> withSettings(jar, Int64Value.of(1), "0")).hasMessageContaining("value cannot be zero");
     }
 }

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Field;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.Message;
+import com.google.protobuf.Type;
 import io.quorate.api.json.Json;
+import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvModule;
@@ -16,6 +20,8 @@ import io.quorate.ledger.values.KvOperation;
 import io.quorate.ledger.values.KvResult;
 import io.quorate.protocol.types.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,5 +74,20 @@ class ProtoJsonTest {
                         Ledger.SCHEMAS,
                         Result.of("x", Empty.getDefaultInstance()).encode()))
                 .isEqualTo(read("'0a0178'"));
+    }
+
+    /** Each empty element takes two bytes, and about 200 as JSON. */
+    @Test
+    void aResultWhoseJsonWouldNotFitIntoANotificationIsHexadecimal() {
+        Type none = Type.getDefaultInstance();
+        Type result = Type.newBuilder()
+                .addAllFields(Collections.nCopies(30_000, Field.getDefaultInstance()))
+                .build();
+        ModuleSchemas schemas = ModuleSchemas.of(List.of(ModuleSchema.of("m", 1, none, none, none, none)));
+
+        JsonNode json = ProtoJson.ofResult(schemas, Result.of("m", result).encode());
+
+        assertThat(json.toString().length()).isLessThan(1 << 20);
+        assertThat(json.textValue()).isEqualTo(HexFormat.of().formatHex(result.toByteArray()));
     }
 }

@@ -3,13 +3,18 @@ package io.quorate.chain.module;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Encodes and decodes the messages of modules in the same way on every node. Stateless. */
 public final class Encoding {
@@ -19,7 +24,8 @@ public final class Encoding {
     private Encoding() {}
 
     /** The canonical encoding: Protobuf's shortest, with fields in the order of their numbers and maps sorted by key. */
-    public static byte[] encode(Message message) {
+    public static byte[] encode(Message given) {
+        Message message = withSortedMaps(given);
         byte[] bytes = new byte[message.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.useDeterministicSerialization();
@@ -29,6 +35,32 @@ public final class Encoding {
             throw new IllegalStateException("a message is longer than its size", e);
         }
         return bytes;
+    }
+
+    /** Protobuf sorts the maps of generated classes only. In a dynamic message, a map is a list of entries. */
+    private static Message withSortedMaps(Message message) {
+        if (!(message instanceof DynamicMessage)) {
+            return message;
+        }
+        Message.Builder sorted = message.toBuilder();
+        message.getAllFields().forEach((field, value) -> {
+            if (value instanceof Message nested) {
+                sorted.setField(field, withSortedMaps(nested));
+            } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+                List<Message> items = ((List<?>) value)
+                        .stream().map(item -> withSortedMaps((Message) item)).toList();
+                sorted.setField(field, field.isMapField() ? byKey(items) : items);
+            }
+        });
+        return sorted.buildPartial();
+    }
+
+    /** As in a generated class, keys have their natural order in Java, and the last entry of a key wins. */
+    private static List<Message> byKey(List<Message> entries) {
+        Map<Object, Message> sorted = new TreeMap<>();
+        entries.forEach(
+                entry -> sorted.put(entry.getField(entry.getDescriptorForType().findFieldByNumber(1)), entry));
+        return List.copyOf(sorted.values());
     }
 
     /** {@link #encode}, for a field of another message. */

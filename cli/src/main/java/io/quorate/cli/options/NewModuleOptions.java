@@ -116,8 +116,7 @@ public final class NewModuleOptions {
                         () -> SmallFile.read(Path.of(text.substring(1)), MAX_SETTINGS_BYTES))
                 : text.getBytes(StandardCharsets.UTF_8);
         Message parsed = OperatorException.check(
-                "--module-settings " + spec.name() + ": ",
-                () -> schema.decodeSettings(Encoding.embed(ProtoJson.parse(schema.settings(), Json.read(json)))));
+                "--module-settings " + spec.name() + ": ", () -> ProtoJson.parseSettings(schema, Json.read(json)));
         return new ModuleSpec(spec.name(), spec.version(), Encoding.embed(parsed), spec.jar());
     }
 

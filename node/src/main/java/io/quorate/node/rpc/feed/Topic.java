@@ -15,10 +15,12 @@ import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import java.math.BigInteger;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Selects what subscribers are sent of each final block. Immutable. */
 sealed interface Topic {
@@ -136,30 +138,46 @@ sealed interface Topic {
 
         @Override
         public List<ObjectNode> of(FinalBlock block) {
-            List<ObjectNode> selected = new ArrayList<>();
+            List<Supplier<ObjectNode>> selected = new ArrayList<>();
             for (int i = 0; i < block.results().size(); i++) {
                 if (block.results().get(i) instanceof TransactionResult.Ok ok) {
                     add(block.block().transactions().get(i), ok, selected);
                 }
             }
-            return selected;
+            // The JSON of all calls of a block may not fit into memory, so each is converted when it is sent.
+            return new AbstractList<>() {
+                @Override
+                public ObjectNode get(int index) {
+                    return selected.get(index).get();
+                }
+
+                @Override
+                public int size() {
+                    return selected.size();
+                }
+            };
         }
 
-        private void add(Transaction transaction, TransactionResult.Ok ok, List<ObjectNode> selected) {
-            for (int i = 0; i < ok.results().size(); i++) {
-                byte[] operation = transaction.operations().get(i);
+        private void add(Transaction transaction, TransactionResult.Ok ok, List<Supplier<ObjectNode>> selected) {
+            List<byte[]> operations = transaction.operations();
+            for (int i = 0; i < operations.size(); i++) {
+                byte[] operation = operations.get(i);
+                byte[] result = ok.results().get(i);
                 if (Operation.isFor(module.name(), operation)) {
-                    ObjectNode json = Json.object()
-                            .put("txId", transaction.id().toString())
-                            .put("sender", transaction.sender().toHex());
-                    json.set(
-                            "call",
-                            ProtoJson.of(Encoding.decodeStrictly(
-                                    module.call(), Operation.envelope(operation).getCall())));
-                    selected.add(json.set(
-                            "result", ProtoJson.ofResult(schemas, ok.results().get(i))));
+                    selected.add(() -> describe(transaction, operation, result));
                 }
             }
+        }
+
+        private ObjectNode describe(Transaction transaction, byte[] operation, byte[] result) {
+            ObjectNode json = Json.object()
+                    .put("txId", transaction.id().toString())
+                    .put("sender", transaction.sender().toHex());
+            json.set(
+                    "call",
+                    ProtoJson.bounded(Encoding.decodeStrictly(
+                            module.call(), Operation.envelope(operation).getCall())));
+            return json.set("result", ProtoJson.ofResult(schemas, result));
         }
     }
 

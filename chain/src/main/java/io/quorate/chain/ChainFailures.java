@@ -16,6 +16,8 @@ public final class ChainFailures {
             "WORK_LIMIT_EXCEEDED",
             0,
             "the transaction needs more than {} units of work: split it into smaller transactions");
+    public static final FailureReason RESULTS_TOO_LONG = reason(
+            "WORK_LIMIT_EXCEEDED", 1, "the transaction's results exceed {} bytes: split it into smaller transactions");
     public static final FailureReason UNKNOWN_MODULE =
             reason("UNKNOWN_MODULE", 0, "the chain has no module of this name");
     public static final FailureReason MODULE_ERROR =

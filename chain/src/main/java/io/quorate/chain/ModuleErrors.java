@@ -2,7 +2,7 @@ package io.quorate.chain;
 
 import io.quorate.chain.module.ChainModule;
 
-/** Observes the unexpected exceptions of modules, of which a block holds only a code. It must not throw or block. */
+/** Observes the unexpected exceptions and errors of modules, of which a block holds at most a code. It must not throw or block. */
 @FunctionalInterface
 public interface ModuleErrors {
     ModuleErrors IGNORE = (module, method, exception) -> {};
@@ -12,5 +12,5 @@ public interface ModuleErrors {
      *
      * @param method the method of {@link ChainModule}, such as {@code execute}
      */
-    void onException(String module, String method, Exception exception);
+    void onException(String module, String method, Throwable exception);
 }

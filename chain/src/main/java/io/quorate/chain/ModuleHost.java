@@ -31,6 +31,9 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         S settings,
         ChainRules rules,
         ModuleErrors errors) {
+    /** The causes of an exception can form a cycle. */
+    private static final int MAX_CAUSES = 100;
+
     static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleHost<S, C, R, Q> of(
             ChainModule<S, C, R, Q> module, ModuleSpec spec, ChainRules rules, ModuleErrors errors) {
         ModuleSchema<S, C, R, Q> schema = module.schema();
@@ -53,9 +56,11 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         C call = Encoding.decodeStrictly(schema.call(), encoded);
         try {
             module.check(call);
-        } catch (IllegalArgumentException | RejectedException e) {
-            throw e;
-        } catch (Exception e) {
+        } catch (Exception | Error e) {
+            rethrowError("check", e);
+            if (e instanceof IllegalArgumentException || e instanceof RejectedException) {
+                throw e;
+            }
             throw unexpected("check", e);
         }
         return (scope, block, transaction) -> run(scope, "execute", () -> {
@@ -117,7 +122,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         T value;
         try {
             value = code.get();
-        } catch (Exception e) { // other JVM languages throw checked exceptions without declaring them
+        } catch (Exception | Error e) { // other JVM languages throw checked exceptions without declaring them
+            rethrowError(method, e);
             scope.rethrow();
             throw e instanceof RejectedException rejected ? rejected : unexpected(method, e);
         }
@@ -125,7 +131,19 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         return value;
     }
 
-    private RejectedException unexpected(String method, Exception exception) {
+    /** Reports and throws an error, also one that reflection, a future or a library has wrapped in an exception. */
+    private void rethrowError(String method, Throwable thrown) {
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            if (cause instanceof Error error) {
+                errors.onException(schema.name(), method, error);
+                throw error;
+            }
+            cause = cause.getCause();
+        }
+    }
+
+    private RejectedException unexpected(String method, Throwable exception) {
         errors.onException(schema.name(), method, exception);
         return ChainFailures.MODULE_ERROR.reject();
     }

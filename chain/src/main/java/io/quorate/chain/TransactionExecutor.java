@@ -16,6 +16,9 @@ import java.util.List;
  * reported even if an earlier one would fail, too. The first failure ends the transaction.
  */
 final class TransactionExecutor {
+    /** Maximum total length of a transaction's results. With their framing they must fit into a receipt. */
+    private static final int MAX_RESULT_BYTES = 1_000_000;
+
     private final Router router;
     private final Scope scope;
     private final Transaction transaction;
@@ -62,10 +65,15 @@ final class TransactionExecutor {
 
     private TransactionResult apply(List<Router.Call> calls, BlockContext block) {
         List<byte[]> results = new ArrayList<>(calls.size());
+        int bytes = 0;
         for (current = 0; current < calls.size(); current++) {
             byte[] result =
                     calls.get(current).execute(scope, block, transaction).encode();
             scope.meter().charge(Price.BYTE_WRITTEN, result.length);
+            bytes += result.length;
+            if (bytes > MAX_RESULT_BYTES) {
+                throw ChainFailures.RESULTS_TOO_LONG.reject(MAX_RESULT_BYTES);
+            }
             results.add(result);
         }
         return new TransactionResult.Ok(transaction.id(), results);

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
 import com.google.protobuf.Value;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
@@ -38,16 +39,19 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -67,10 +71,10 @@ class ModuleFaultsTest {
     private final List<String> reported = new ArrayList<>();
 
     /** Marks the name of each call, and emits an event. The call "faulty" then does what the test says. */
-    private final class Marker implements ChainModule<Empty, Value, Empty, Empty> {
+    private final class Marker implements ChainModule<Empty, Value, StringValue, Empty> {
         @Override
-        public ModuleSchema<Empty, Value, Empty, Empty> schema() {
-            return ModuleSchema.of("m", 1, NONE, Value.getDefaultInstance(), NONE, NONE)
+        public ModuleSchema<Empty, Value, StringValue, Empty> schema() {
+            return ModuleSchema.of("m", 1, NONE, Value.getDefaultInstance(), StringValue.getDefaultInstance(), NONE)
                     .withTables(MARKS)
                     .withFailures(DENIED);
         }
@@ -80,18 +84,19 @@ class ModuleFaultsTest {
             switch (call.getStringValue()) {
                 case "malformed" -> throw new IllegalArgumentException("no such call");
                 case "overflow" -> throw new StackOverflowError();
+                case "wrapped" -> throw new IllegalArgumentException(new StackOverflowError());
                 default -> {}
             }
         }
 
         @Override
-        public Empty execute(CallContext context, Value call) {
+        public StringValue execute(CallContext context, Value call) {
             context.put(MARKS, call.getStringValue(), NONE);
             context.emit("marked", Map.of());
             if (call.getStringValue().equals("faulty")) {
                 fault.accept(context);
             }
-            return NONE;
+            return StringValue.of("x".repeat((int) call.getNumberValue()));
         }
 
         @Override
@@ -289,5 +294,33 @@ class ModuleFaultsTest {
             assertThat(execute(transaction(FAULTY))).isInstanceOf(Application.Outcome.Invalid.class);
         }
         assertThat(chain.isFutile(transaction(call("overflow")), NOW)).isTrue();
+    }
+
+    @Test
+    void anErrorThatALibraryWrapsInAnExceptionIsNoResultEither() {
+        fault = context ->
+                CompletableFuture.failedFuture(new OutOfMemoryError()).join();
+
+        assertThat(execute(transaction(FAULTY))).isInstanceOf(Application.Outcome.Invalid.class);
+        assertThat(execute(transaction(call("wrapped")))).isInstanceOf(Application.Outcome.Invalid.class);
+        assertThat(reported).containsExactly("execute", "check");
+    }
+
+    /** The result of a transaction with the most operations, each of which returns a text of this length. */
+    private TransactionResult returning(int length) {
+        byte[] operation = Operation.of(
+                        "m", Value.newBuilder().setNumberValue(length).build())
+                .encode();
+        byte[][] operations =
+                Collections.nCopies(Transaction.MAX_OPERATIONS, operation).toArray(byte[][]::new);
+        return ((Execution) execute(transaction(operations))).results().get(0);
+    }
+
+    @Test
+    void everyResultFitsIntoAReceipt() {
+        assertThat(returning(3_897).toBytes().length).isBetween(1_000_000, Receipt.MAX_CONTENT_BYTES);
+        assertThat(returning(8_000).toBytes().length).isLessThan(Receipt.MAX_CONTENT_BYTES);
+        assertThat(chain.schemas().message((TransactionResult.Failed) returning(3_898)))
+                .contains("results exceed 1000000 bytes");
     }
 }

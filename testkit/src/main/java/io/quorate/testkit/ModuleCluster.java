@@ -140,11 +140,11 @@ public final class ModuleCluster {
     }
 
     private static final class Recording implements RunObserver, ModuleErrors {
-        private Optional<Exception> exception = Optional.empty();
+        private Optional<Throwable> exception = Optional.empty();
         private long restores;
 
         @Override
-        public void onException(String name, String method, Exception thrown) {
+        public void onException(String name, String method, Throwable thrown) {
             exception = exception.or(() -> Optional.of(thrown));
         }
 

@@ -66,7 +66,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     private final Chain chain;
 
     /** The unexpected exceptions in the latest block or query, by method. */
-    private final Map<String, Exception> exceptions = new TreeMap<>();
+    private final Map<String, Throwable> exceptions = new TreeMap<>();
 
     private Height height = Height.ZERO;
     private BlockTime time = new BlockTime(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());

@@ -131,4 +131,14 @@ class PlantedModulesTest {
                 .hasMessageContaining("an invariant of a module does not hold");
         assertThatThrownBy(() -> cluster.workload(step -> {}).run(1)).hasMessageContaining("no transaction succeeded");
     }
+
+    /** Leaders drop such a transaction, so no result shows the error. */
+    @Test
+    void anErrorFailsTheRunAsItsCause() {
+        Notes overflowing = new Notes(() -> {
+            throw new StackOverflowError();
+        });
+
+        assertThatThrownBy(() -> ModuleCluster.of(overflowing).run(1)).hasCauseInstanceOf(StackOverflowError.class);
+    }
 }

@@ -84,7 +84,7 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     /**
      * Executes a call. Anybody may have sent it: authorize it by {@link CallContext#sender}.
      *
-     * @return the result, which the block commits to
+     * @return the result, which the block commits to; those of one transaction have at most 1,000,000 bytes in total
      * @throws RejectedException to fail the transaction, and undo its writes and events
      */
     R execute(CallContext context, C call);

@@ -39,7 +39,7 @@ final class SimulatedModules {
         outcomes.merge(outcome, 1L, Long::sum);
     }
 
-    private synchronized void onException(String module, String method, Exception exception) {
+    private synchronized void onException(String module, String method, Throwable exception) {
         firstException =
                 firstException.or(() -> Optional.of("Module " + module + " threw in " + method + ": " + exception
                         + Stream.of(exception.getStackTrace())

@@ -23,12 +23,16 @@ public final class ModuleErrorLog implements ModuleErrors {
     }
 
     @Override
-    public synchronized void onException(String module, String method, Exception exception) {
+    public synchronized void onException(String module, String method, Throwable exception) {
         long now = nanoTime.getAsLong();
         Long last = lastLogged.get(module + "." + method);
         if (last == null || now - last >= INTERVAL.toNanos()) {
             lastLogged.put(module + "." + method, now);
-            LOG.warn("module {} threw an exception in {}; only that call fails", module, method, exception);
+            if (exception instanceof Error) {
+                LOG.error("module {} threw an error in {}; that call has no result", module, method, exception);
+            } else {
+                LOG.warn("module {} threw an exception in {}; only that call fails", module, method, exception);
+            }
         }
     }
 }

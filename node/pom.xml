@@ -137,8 +137,8 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${project.basedir}/../config/chains</directory>
         <targetPath>io/quorate/node/config/chains</targetPath>
+        <directory>${project.basedir}/../config/chains</directory>
       </resource>
     </resources>
     <plugins>

@@ -23,7 +23,8 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
 
     static final FailureReason NO_FUNDS = FailureReason.of("NO_FUNDS", "the balance is only {}");
     static final FailureReason ID_TAKEN = FailureReason.of("ID_TAKEN", "hold {} exists already");
-    static final FailureReason NOT_AGREED = FailureReason.of("NOT_AGREED", "{} is not a decision of these electors");
+    static final FailureReason NOT_AGREED =
+            FailureReason.of("NOT_AGREED", "{} is not a decision of these electors with the required rules");
     static final FailureReason NOT_HELD = FailureReason.of("NOT_HELD", "nothing is held as {}");
     static final FailureReason UNDECIDED = FailureReason.of("UNDECIDED", "decision {} is still open");
 
@@ -82,6 +83,8 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
                 .map(Decision::rules)
                 .filter(rules -> rules.quorum() == QuorumKind.SUPERMAJORITY && rules.weighting() == Weighting.EQUAL)
                 .filter(rules -> rules.listsExactly(terms.getElectorsList()))
+                // An expired decision refunds, so a deadline would let the payer take the amount back without a vote.
+                .filter(rules -> rules.ballot().end().isEmpty())
                 .orElseThrow(() -> NOT_AGREED.reject(terms.getDecision()));
         String payer = context.sender().toHex();
         add(context, payer, -terms.getAmount());

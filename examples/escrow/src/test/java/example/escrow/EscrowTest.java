@@ -12,6 +12,7 @@ import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.testkit.ModuleCluster;
 import io.quorate.testkit.ModuleTester;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,11 +31,12 @@ class EscrowTest {
 
     /** Registers the electors, and opens a decision. For brevity one sender owns them all. */
     private static Operation[] open(String topic, List<String> electors) {
-        DecisionRules rules = new DecisionRules(
-                new Electorate.Listed(electors),
-                QuorumKind.SUPERMAJORITY,
-                Weighting.EQUAL,
-                BallotRule.withoutDeadline());
+        return open(topic, electors, BallotRule.withoutDeadline());
+    }
+
+    private static Operation[] open(String topic, List<String> electors, BallotRule ballot) {
+        DecisionRules rules =
+                new DecisionRules(new Electorate.Listed(electors), QuorumKind.SUPERMAJORITY, Weighting.EQUAL, ballot);
         return Stream.concat(
                         electors.stream().map(QuorumOperation.RegisterInstance::new),
                         Stream.of(new QuorumOperation.OpenDecision(topic, rules)))
@@ -93,6 +95,18 @@ class EscrowTest {
     @Test
     void refusesADecisionOfOtherElectors() {
         escrow.send("bob", open("order", List.of("seller", "friend-1", "friend-2")));
+
+        assertEquals("NOT_AGREED", escrow.fails("alice", hold("order", 30)).code());
+    }
+
+    @Test
+    void refusesADecisionThatWouldRefundByExpiring() {
+        escrow.send(
+                "alice",
+                open(
+                        "order",
+                        ELECTORS,
+                        new BallotRule.Open(Optional.of(escrow.time().plus(Duration.ofHours(1))))));
 
         assertEquals("NOT_AGREED", escrow.fails("alice", hold("order", 30)).code());
     }

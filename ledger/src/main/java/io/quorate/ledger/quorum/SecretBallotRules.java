@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Executes CommitBallot and RevealBallot. See ledger.md, Secret ballots. Checks are in the order of {@link
- * FailureCode}.
+ * Executes CommitBallot and RevealBallot. See ledger.md, Secret ballots. Checks are in the order of
+ * ledger.md, Precedence.
  */
 final class SecretBallotRules {
     /** Bounds the lookups that a node does for each submitted transaction, even for refused ones. */

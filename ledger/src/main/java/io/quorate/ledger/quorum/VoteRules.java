@@ -12,8 +12,8 @@ import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import java.util.Optional;
 
 /**
- * Executes CastVote, the vote in an open ballot. See ledger.md, Decisions. Checks are in the order of {@link
- * FailureCode}.
+ * Executes CastVote, the vote in an open ballot. See ledger.md, Decisions. Checks are in the order of
+ * ledger.md, Precedence.
  */
 final class VoteRules {
     private VoteRules() {}

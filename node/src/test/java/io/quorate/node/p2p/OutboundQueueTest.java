@@ -31,16 +31,16 @@ class OutboundQueueTest {
     @Test
     void aVoteWaitsForOneChunkAtMost() {
         queue.offer(MessageKind.BLOCK_RESPONSE, message(MessageKind.BLOCK_RESPONSE, 100_000));
-        assertThat(next()).contains("DELIVER BEGIN");
+        assertThat(next()).contains("BLOCK_RESPONSE BEGIN");
         queue.offer(MessageKind.PROPOSAL, message(MessageKind.PROPOSAL, 40_000));
         queue.offer(MessageKind.VOTE, message(MessageKind.VOTE, 200));
         assertThat(List.of(next(), next(), next(), next(), next()))
                 .containsExactly(
-                        Optional.of("CAST_VOTE MESSAGE"),
-                        Optional.of("PROPOSE BEGIN"),
-                        Optional.of("PROPOSE MORE"),
-                        Optional.of("DELIVER MORE"),
-                        Optional.of("DELIVER MORE"));
+                        Optional.of("VOTE MESSAGE"),
+                        Optional.of("PROPOSAL BEGIN"),
+                        Optional.of("PROPOSAL MORE"),
+                        Optional.of("BLOCK_RESPONSE MORE"),
+                        Optional.of("BLOCK_RESPONSE MORE"));
         next();
         assertThat(next()).isEmpty();
         assertThat(queue.isEmpty()).isTrue();

@@ -64,7 +64,7 @@ class UnreachableBootnodesTest {
 
         fail(OTHER, false, Kind.WRONG_PEER);
         assertThat(bootnodeCheck.reason())
-                .contains(ONE + ": MISMATCH at 192.0.2.1; " + OTHER + ": MISMATCH at 192.0.2.2");
+                .contains(ONE + ": WRONG_PEER at 192.0.2.1; " + OTHER + ": WRONG_PEER at 192.0.2.2");
     }
 
     @Test

@@ -431,6 +431,8 @@ final class SimulatedNode {
         return store.head()
                 .filter(head -> !holdsLaterKey)
                 .map(head -> head.epoch().set())
+                // A node that was given another validator's key keeps it.
+                .filter(set -> set.indexOf(key()).isEmpty())
                 .flatMap(set -> VotingKeys.of(keys.first(), keys.later()).replacementFor(key(), set));
     }
 

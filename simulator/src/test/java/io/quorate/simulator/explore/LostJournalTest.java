@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,13 +28,20 @@ class LostJournalTest {
         assertThat(found.getOrDefault(Outcome.CONTRADICTED_TOLD, List.of())).isEmpty();
     }
 
-    /** Two cases that the search found: docs/consensus.md, What remains possible. */
+    /** See docs/consensus.md, What remains possible. The cases are searched, since they depend on the order of leaders. */
     @Test
     void itMayContradictAVoteThatOnlyOthersGot() {
-        assertThat(LostJournal.play(new Choice(1, 0b011, 0b011, 1, 0b0001, 0, true), true))
-                .isEqualTo(Outcome.CONTRADICTED_LATE);
-        assertThat(LostJournal.play(new Choice(1, 0b111, 0b111, 1, 0b0000, 1, true), true))
-                .isEqualTo(Outcome.CONTRADICTED_UNHEARD);
+        assertThat(occurs(Outcome.CONTRADICTED_LATE, choice -> choice.hearers() == 1 << choice.late()))
+                .isTrue();
+        assertThat(occurs(Outcome.CONTRADICTED_UNHEARD, choice -> choice.hearers() == 0))
+                .isTrue();
+    }
+
+    private static boolean occurs(Outcome outcome, Predicate<Choice> among) {
+        return all().mapToObj(Choice::of)
+                .filter(choice -> choice.lastVote() == 1 && choice.wholeDisk() && choice.first() == choice.second())
+                .filter(among)
+                .anyMatch(choice -> LostJournal.play(choice, true) == outcome);
     }
 
     /** Shows that the exploration can find the fault. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planted bug breaks the expected invariant in a scenario that passes without the bug. */
 class PlantedBugsTest {
-    /** Any change of the protocol shifts the timing of a run, so a stored scenario is tried with this many seeds. */
+    /** Any change of the protocol shifts the timing of a run, so a scenario is tried with this many seeds. */
     private static final int TIMINGS = 200;
 
     /** The invariant that each bug breaks first, and the number of a stored scenario that shows it. */
@@ -108,11 +108,7 @@ class PlantedBugsTest {
     @Tag("full")
     void everyPlantedBugIsCaught(PlantedBug bug) {
         Catch known = Objects.requireNonNull(KNOWN.get(bug), bug.name());
-        Scenario stored = StoredScenarios.read("planted/" + known.scenario());
-        assertCaughtByOneOf(
-                bug,
-                known.by()::equals,
-                LongStream.range(0, TIMINGS).mapToObj(timing -> stored.withSeed(stored.seed() + timing)));
+        assertCaught(bug, known.by(), StoredScenarios.read("planted/" + known.scenario()));
     }
 
     /** Tests the generator: a soak would find each of these bugs. */
@@ -186,16 +182,19 @@ class PlantedBugsTest {
         "REPORTED_VOTES_NOT_JOURNALED, PERSIST_BEFORE_SEND"
     })
     void forgottenVotesAreCaughtWhenADiskIsLost(PlantedBug bug, Invariant by) {
-        assertCaught(
+        // The loss must hit a view in which the validator has voted, which depends on the order of leaders.
+        assertCaughtByOneOf(
                 bug,
-                by,
-                scenario(
-                        Collections.nCopies(4, 1L),
-                        new Fault.LateLink(200, 20_000, 3),
-                        new Fault.DiskLost(705, 0, 50),
-                        new Fault.DiskLost(4_035, 0, 50),
-                        new Fault.DiskLost(7_065, 0, 50),
-                        new Fault.DiskLost(10_095, 0, 50)));
+                by::equals,
+                LongStream.range(0, TIMINGS)
+                        .mapToObj(timing -> scenario(
+                                        Collections.nCopies(4, 1L),
+                                        new Fault.LateLink(200, 20_000, 3),
+                                        new Fault.DiskLost(705 + 7 * timing, 0, 50),
+                                        new Fault.DiskLost(4_035, 0, 50),
+                                        new Fault.DiskLost(7_065, 0, 50),
+                                        new Fault.DiskLost(10_095, 0, 50))
+                                .withSeed(1 + timing)));
     }
 
     /** The nodes write a checkpoint at each block, and lose power at many different calls. */
@@ -223,14 +222,10 @@ class PlantedBugsTest {
     }
 
     private static void assertCaught(PlantedBug bug, Invariant by, Scenario scenario) {
-        assertThat(Simulation.run(scenario).violation()).isEmpty();
-        PlantedBug.Planted planted = bug.plant();
-        try {
-            assertThat(Simulation.run(scenario).violation().map(Violation::invariant))
-                    .contains(by);
-        } finally {
-            planted.close();
-        }
+        assertCaughtByOneOf(
+                bug,
+                by::equals,
+                LongStream.range(0, TIMINGS).mapToObj(timing -> scenario.withSeed(scenario.seed() + timing)));
     }
 
     private static void assertCaughtByOneOf(PlantedBug bug, Predicate<Invariant> by, Stream<Scenario> scenarios) {

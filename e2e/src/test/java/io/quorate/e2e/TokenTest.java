@@ -23,7 +23,7 @@ class TokenTest {
             String quorate = "quorate register guarded --rpc " + client.url();
             Programs.Ran without = shell.run(quorate);
             assertThat(without.status()).isEqualTo(1);
-            assertThat(without.err()).contains("a bearer token is required");
+            assertThat(without.err()).contains("pass a token with --rpc-token-file");
             Programs.Ran with = shell.run(quorate + " --rpc-token-file token");
             assertThat(with.status()).as(with.toString()).isZero();
             assertThat(with.out()).contains("registered guarded");

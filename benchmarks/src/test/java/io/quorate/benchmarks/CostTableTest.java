@@ -18,7 +18,7 @@ class CostTableTest {
                         .lines()
                         .map(line -> line.strip().split(" +")))
                 .containsExactly(
-                        new String[] {"kind", "us/op", "of", "it", "tree", "share"},
+                        new String[] {"kind", "us/op", "tree", "us/op", "share"},
                         new String[] {"LEAVE", "1.50", "-", "-"},
                         new String[] {"JOIN", "20.00", "5.00", "25", "%"},
                         new String[] {"NEW", "3.00", "-", "-"});

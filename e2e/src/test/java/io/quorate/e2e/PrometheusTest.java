@@ -264,8 +264,8 @@ class PrometheusTest {
                         exp_alerts:
                           - exp_labels: {severity: critical, instance: stuck}
                             exp_annotations:
-                              summary: "stuck has seen no block become final for 30 s"
-                              description: "Ask the node why it waits: quorate status, or the RPC method consensus.state."
+                              summary: "stuck has finalized no block for 30 s"
+                              description: "Run quorate status, or call consensus.state, to see what the node is waiting for."
                 """);
 
         Programs.Ran ran = Programs.run(directory, "", List.of(promtool, "test", "rules", ruleTest.toString()));

@@ -190,7 +190,7 @@ class HttpTest {
         JsonNode error = error(ALICE, "system.quorum.vote", parameters);
 
         assertThat(error.path("code").asInt()).isEqualTo(-32602);
-        assertThat(error.path("message").asText()).contains("totalInstances").contains("1 to 1000");
+        assertThat(error.path("message").asText()).contains("totalInstances").contains("between 1 and 1000");
     }
 
     @Test

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The keys that a running node uses.
  *
- * @param node identifies the node to its peers
+ * @param node identifies the node to its peers, and signs its evidence and other transactions that call no module
  * @param validator sign votes; none if the node does not vote
- * @param account signs the node's own transactions: evidence, and calls that belong to no instance
+ * @param account signs the node's own calls that belong to no instance
  * @param keystore where these keys and the keys of instances are stored
  * @param passphrase of the keystore; may be empty only on a development chain
  */

@@ -1,9 +1,13 @@
 package io.quorate.node.p2p;
 
 import io.netty.channel.EventLoop;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.memory.BoundedMap;
+import io.quorate.node.p2p.admission.Decision;
 import io.quorate.node.p2p.discovery.PeerBook;
+import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.discovery.Reputation;
+import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.protocol.types.PeerId;
@@ -13,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +25,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Decides which peers to dial, and when to retry. It always dials the peers that the operator named and the validators
- * of the current set. It dials others while outbound slots are free, and only a few in one address range. Each peer has
- * a retry delay that doubles, with jitter. Runs on one event loop.
+ * of the current set. It dials others while outbound slots are free: members' addresses on chain first, only a few in one
+ * address range, and none that the admission policy refuses. Each peer has a retry delay that doubles, with jitter. Runs on one event loop.
  */
 final class Dialer {
     /** Opens a connection; reports the outcome once, on any thread. */
@@ -71,6 +77,9 @@ final class Dialer {
     private final Map<PeerId, Target> targets = new LinkedHashMap<>();
     private final AtomicBoolean tickScheduled = new AtomicBoolean();
     private List<Multiaddr> reserved;
+    /** The addresses that members have put on chain; computed once per tick. */
+    private Map<PeerId, List<Multiaddr>> onChain = Map.of();
+
     private Future<?> next;
     /** Whether a wanted peer has yet to be dialled, or to answer. */
     private boolean dialsPending;
@@ -219,6 +228,9 @@ final class Dialer {
         long now = System.nanoTime();
         targets.forEach((peer, target) -> noticeLoss(peer, target, now));
         dialsPending = false;
+        onChain = peerTable.policy().roster().addresses().stream()
+                .filter(address -> !address.peer().equals(Optional.of(own)))
+                .collect(Collectors.groupingBy(address -> address.peer().orElseThrow()));
         targets.forEach((peer, target) -> {
             if (!target.fixed.isEmpty()) {
                 tryDial(peer, target, false, now);
@@ -242,7 +254,9 @@ final class Dialer {
         }
         candidatesDialled = now;
         nameDialled = false;
-        dial(book.candidates(), Math.min(DIALS_PER_TICK, free), true, now);
+        List<PeerId> candidates = new ArrayList<>(onChain.keySet());
+        candidates.addAll(book.candidates());
+        dial(candidates, Math.min(DIALS_PER_TICK, free), true, now);
     }
 
     /** Dials up to {@code limit} of the peers. */
@@ -281,7 +295,13 @@ final class Dialer {
                 || (!peerTable.isReserved(peer) && reputation.banned(peer).isPresent())) {
             return false;
         }
+        if (isRefused(peer, target)) {
+            return false;
+        }
         List<Multiaddr> addresses = new ArrayList<>(target.fixed);
+        if (!config.reservedOnly()) {
+            addresses.addAll(onChain.getOrDefault(peer, List.of()));
+        }
         book.record(peer)
                 .ifPresent(record -> record.addresses().stream()
                         .filter(address -> !addresses.contains(address))
@@ -300,6 +320,16 @@ final class Dialer {
         boolean announced = !target.fixed.isEmpty() && target.failures == 0;
         dial.dial(peer, address, announced, outcome -> loop.execute(() -> ended(peer, target, address, outcome)));
         return true;
+    }
+
+    /**
+     * Whether this node would refuse the peer. One that the operator named is dialled even with a revoked node key, as
+     * it may prove a consensus key.
+     */
+    private boolean isRefused(PeerId peer, Target target) {
+        Optional<PublicKey> consensusKey =
+                book.record(peer).flatMap(PeerRecord::validator).map(Hello.ValidatorProof::key);
+        return target.fixed.isEmpty() && peerTable.decide(peer, consensusKey) instanceof Decision.Refused;
     }
 
     private boolean hasFailed(Multiaddr address, long now) {

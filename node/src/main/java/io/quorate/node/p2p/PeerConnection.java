@@ -8,6 +8,9 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.p2p.admission.AdmissionPolicy;
+import io.quorate.node.p2p.admission.Decision;
+import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.connection.Frame;
 import io.quorate.node.p2p.connection.FrameKind;
 import io.quorate.node.p2p.connection.MessageReader;
@@ -75,6 +78,9 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     private volatile boolean closing;
     /** The connection that replaces this one, and gets its queued messages. */
     private volatile @Nullable PeerConnection successor;
+    /** What the admission policy says about the peer. The {@link PeerTable} sets it before it lists the connection. */
+    private volatile Decision decision = new Decision.Provisional();
+
     // event loop only
     private final MessageReader messages;
     private final TokenBucket transport =
@@ -120,6 +126,38 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     /** Whether the peer is neither a validator of the current set nor reserved. */
     boolean isUntrusted() {
         return !environment.peerTable().isTrusted(id, hello);
+    }
+
+    Decision decision() {
+        return decision;
+    }
+
+    /** Whose connection this is. */
+    Principal principal() {
+        return decision.principal();
+    }
+
+    /** Admits the peer: when it is registered, and again whenever the decision about it changes. */
+    void admit(Decision admitted) {
+        decision = admitted;
+    }
+
+    /** Applies a later decision about the connected peer. Any thread. */
+    void onDecision(Decision next) {
+        if (closing || next.equals(decision)) {
+            return;
+        }
+        if (next instanceof Decision.Refused refused) {
+            Refusal refusal = Refusal.of(refused.cause());
+            environment.listener().refused(FailedConnection.of(address, inbound, refusal.reason()));
+            refuse(refusal);
+            return;
+        }
+        boolean wasProvisional = decision instanceof Decision.Provisional;
+        admit(next);
+        if (wasProvisional) {
+            sendKnownPeers();
+        }
     }
 
     /** Whether this node has rotated its validator key since the connection began. */
@@ -207,8 +245,14 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void sendRecords(List<PeerRecord> records) {
-        if (!records.isEmpty()) {
-            sendPeers(PeersMessage.of(records));
+        AdmissionPolicy policy = environment.peerTable().policy();
+        List<PeerRecord> relayed = records.stream()
+                .filter(record -> record.nodeKey()
+                                .equals(environment.identity().nodeKey().publicKey())
+                        || policy.relays(record.nodeKey(), record.validator().map(Hello.ValidatorProof::key)))
+                .toList();
+        if (decision instanceof Decision.Admitted && !relayed.isEmpty()) {
+            sendPeers(PeersMessage.of(relayed));
         }
     }
 
@@ -353,7 +397,8 @@ final class PeerConnection extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         // Outside the try block: an error in the listener is this node's fault, not the peer's.
-        received.ifPresent(whole -> environment.listener().received(id, whole.message(), whole.bytes()));
+        received.filter(whole -> decision.receives(whole.message()))
+                .ifPresent(whole -> environment.listener().received(id, whole.message(), whole.bytes()));
     }
 
     /**

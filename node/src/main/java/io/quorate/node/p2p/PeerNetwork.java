@@ -2,6 +2,8 @@ package io.quorate.node.p2p;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.p2p.admission.AdmissionPolicy;
+import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.connection.MessageCodec;
 import io.quorate.node.p2p.connection.Traffic;
 import io.quorate.node.p2p.discovery.PeerBook;
@@ -126,7 +128,10 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     @Override
     public void send(PeerId peer, Message message) {
-        peerTable.find(peer).ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message)));
+        peerTable
+                .find(peer)
+                .filter(connection -> connection.decision().sends(message))
+                .ifPresent(connection -> connection.send(MessageKind.of(message), encoded(message)));
     }
 
     /** Encodes a message. Caches the last result, because a message often goes to several peers in turn. */
@@ -148,7 +153,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
         }
         MessageKind kind = MessageKind.of(message);
         byte[] bytes = codec.encode(message);
-        connections.forEach(connection -> connection.send(kind, bytes));
+        for (PeerConnection connection : connections) {
+            if (connection.decision().sends(message)) {
+                connection.send(kind, bytes);
+            }
+        }
     }
 
     @Override
@@ -216,6 +225,21 @@ public final class PeerNetwork implements Network, AutoCloseable {
     public void validators(Set<PublicKey> keys) {
         peerTable.validators(keys);
         book.validators(keys);
+        wakeDialer();
+    }
+
+    /** Replaces the policy that says who may connect, and drops the peers that it refuses. At first everybody may. */
+    public void admit(AdmissionPolicy policy) {
+        peerTable.admit(policy);
+        wakeDialer();
+    }
+
+    /** Whose connection a peer's is; the public's if it is not connected. It changes with the policy. */
+    public Principal principal(PeerId peer) {
+        return peerTable.find(peer).map(PeerConnection::principal).orElse(Principal.PUBLIC);
+    }
+
+    private void wakeDialer() {
         Connector started = connector;
         if (started != null) {
             started.dialer().wake();

@@ -2,8 +2,12 @@ package io.quorate.node.p2p;
 
 import io.netty.channel.Channel;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.p2p.admission.AdmissionPolicy;
+import io.quorate.node.p2p.admission.Decision;
+import io.quorate.node.p2p.admission.Principal;
 import io.quorate.node.p2p.identity.Hello;
 import io.quorate.node.p2p.identity.Multiaddr;
+import io.quorate.node.p2p.identity.PeerIds;
 import io.quorate.node.p2p.identity.Refusal;
 import io.quorate.node.transport.AddressRange;
 import io.quorate.node.transport.Origin;
@@ -46,6 +50,9 @@ final class PeerTable {
      */
     static final int MAX_NODES_PER_VALIDATOR = 2;
 
+    /** Inbound slots of a closed node for {@linkplain Decision.Provisional provisional} peers. */
+    static final int PROVISIONAL_SLOTS = 4;
+
     private final Semaphore closing = new Semaphore(MAX_CLOSING);
     private final PeerId own;
     private final NetworkConfig config;
@@ -55,6 +62,9 @@ final class PeerTable {
 
     private volatile Map<PeerId, PeerConnection> open = Map.of();
     private volatile Set<PublicKey> validators = Set.of();
+    private AdmissionPolicy given = AdmissionPolicy.OPEN;
+    /** The given policy with the validators. */
+    private volatile AdmissionPolicy policy = given;
 
     PeerTable(PeerId own, NetworkConfig config) {
         this.own = own;
@@ -79,6 +89,7 @@ final class PeerTable {
     /** Replaces the reserved peers. */
     void reserve(List<Multiaddr> addresses) {
         reserved = peers(addresses);
+        review();
     }
 
     /** Adds or removes a peer that the operator named. */
@@ -88,6 +99,7 @@ final class PeerTable {
         } else {
             named.remove(peer);
         }
+        review();
     }
 
     Collection<PeerConnection> connections() {
@@ -112,8 +124,33 @@ final class PeerTable {
     }
 
     /** Sets the validators of the current set, which have slots of their own. */
-    void validators(Set<PublicKey> keys) {
+    synchronized void validators(Set<PublicKey> keys) {
         validators = Set.copyOf(keys);
+        admit(given);
+    }
+
+    /** Replaces the policy, also for the peers that are connected. */
+    synchronized void admit(AdmissionPolicy next) {
+        given = next;
+        policy = next.withValidators(validators);
+        review();
+    }
+
+    AdmissionPolicy policy() {
+        return policy;
+    }
+
+    /** What the policy says about a peer that proves this consensus key. */
+    Decision decide(PeerId peer, Optional<PublicKey> consensusKey) {
+        return policy.decide(PeerIds.publicKey(peer), consensusKey, isNamed(peer));
+    }
+
+    private Decision decide(PeerId peer, Hello hello) {
+        return decide(peer, hello.validator().map(Hello.ValidatorProof::key));
+    }
+
+    private synchronized void review() {
+        open.values().forEach(connection -> connection.onDecision(decide(connection.id(), connection.hello())));
     }
 
     /** The key that a connected peer proved, if it is that of a current validator. */
@@ -128,7 +165,9 @@ final class PeerTable {
 
     private Stream<PeerConnection> slotHolders(boolean inbound) {
         return open.values().stream()
-                .filter(peer -> peer.inbound() == inbound && !peer.isClosing() && !hasOwnSlot(peer.id(), peer.hello()));
+                .filter(peer -> peer.inbound() == inbound
+                        && !peer.isClosing()
+                        && !hasOwnSlot(peer.id(), inbound, peer.hello(), peer.decision()));
     }
 
     /**
@@ -147,6 +186,9 @@ final class PeerTable {
      * @param remote the connection's remote address
      */
     Optional<Refusal> refusal(PeerId peer, boolean inbound, Hello hello, SocketAddress remote) {
+        if (decide(peer, hello) instanceof Decision.Refused refused) {
+            return Optional.of(Refusal.of(refused.cause()));
+        }
         // A cloned machine must not cut off its original, which could then not tell it that the key is in use.
         return refusalBySlots(peer, inbound, hello, remote)
                 .or(() -> find(peer)
@@ -170,7 +212,9 @@ final class PeerTable {
         }
         if (isFull(inbound)
                 && !(inbound && connectionToReplace(Origin.of(remote)).isPresent())) {
-            return Optional.of(Refusal.of(Refusal.Cause.FULL));
+            // An unknown node learns how to be admitted, which is of more use than waiting for a slot.
+            return Optional.of(
+                    Refusal.of(inbound && policy.isClosed() ? Refusal.Cause.NOT_A_MEMBER : Refusal.Cause.FULL));
         }
         if (!inbound && fullRanges().contains(Origin.of(remote).network())) {
             return Optional.of(Refusal.of(Refusal.Cause.RANGE_FULL));
@@ -180,13 +224,14 @@ final class PeerTable {
 
     /** A connection takes over the slot of the one that it replaces, unless that is closing or of the other direction. */
     private boolean needsSlot(PeerId peer, boolean inbound, Hello hello) {
-        return !hasOwnSlot(peer, hello)
+        return !hasOwnSlot(peer, inbound, hello, decide(peer, hello))
                 && slotHolders(inbound).noneMatch(holder -> holder.id().equals(peer));
     }
 
     private boolean isFull(boolean inbound) {
-        return slotsTaken(inbound)
-                >= (inbound ? config.limits().inbound() : config.limits().outbound());
+        int inboundSlots =
+                policy.isClosed() ? PROVISIONAL_SLOTS : config.limits().inbound();
+        return slotsTaken(inbound) >= (inbound ? inboundSlots : config.limits().outbound());
     }
 
     /**
@@ -245,6 +290,7 @@ final class PeerTable {
             connectionToReplace(connection.origin())
                     .ifPresent(other -> other.refuse(Refusal.of(Refusal.Cause.EVICTED)));
         }
+        connection.admit(decide(connection.id(), connection.hello()));
         Map<PeerId, PeerConnection> changed = new LinkedHashMap<>(open);
         PeerConnection old = changed.put(connection.id(), connection);
         open = Collections.unmodifiableMap(changed);
@@ -282,10 +328,12 @@ final class PeerTable {
 
     /**
      * Whether the peer uses none of the limited slots. Of several peers with the same validator key only the first has
-     * the validator's slot.
+     * the validator's slot. The chain bounds the number of members' nodes, so each may dial in.
      */
-    private boolean hasOwnSlot(PeerId peer, Hello hello) {
-        return isNamed(peer) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);
+    private boolean hasOwnSlot(PeerId peer, boolean inbound, Hello hello, Decision decision) {
+        boolean ofMember = decision.principal() instanceof Principal.Member
+                && (policy.isClosed() || policy.roster().nodeKeys().containsKey(PeerIds.publicKey(peer)));
+        return isNamed(peer) || (inbound && ofMember) || (isTrusted(peer, hello) && othersWithKey(peer, hello) == 0);
     }
 
     /** Number of other connected peers that proved the validator key of this hello. */

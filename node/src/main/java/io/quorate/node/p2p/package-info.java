@@ -11,6 +11,7 @@
  *            encoded once           bounded; each lane drops its own way       while writable, votes first, in chunks
  *
  *   Dialer (one event loop): reserved nodes, bootnodes, PeerBook  - dials with back-off, within the PeerTable's slots
+ *   AdmissionPolicy: members, named peers, the public            - says who may connect, and whose a connection is
  *   PeerExchange: exchanges signed peer records                   - fills the PeerBook
  *   Reputation: faults raise a penalty score, which leads to a ban
  * </pre>

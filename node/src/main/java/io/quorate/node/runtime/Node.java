@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
@@ -118,6 +119,11 @@ public final class Node implements NodeService, AutoCloseable {
     @Override
     public ValidatorKeyring votingKeys() {
         return parts.keys.validator();
+    }
+
+    @Override
+    public Signer nodeKey() {
+        return parts.keys.node().signer();
     }
 
     @Override

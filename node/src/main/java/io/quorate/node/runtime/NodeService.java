@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.PeerSummary;
@@ -38,6 +39,12 @@ public interface NodeService {
 
     /** The keys that this node votes with. A rotation adds one. */
     ValidatorKeyring votingKeys();
+
+    /**
+     * The node key, which signs the transactions that need no other right than to be a member's: evidence, owner requests
+     * and the empty one. A chain of members refuses them with {@code UNKNOWN_SENDER} unless the key is registered.
+     */
+    Signer nodeKey();
 
     /** Whether the disk is so full that untrusted clients may not submit transactions. */
     boolean isDiskLow();

@@ -5,6 +5,7 @@ import io.quorate.chain.Chain;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.ValidatorKeyring;
@@ -47,6 +48,7 @@ import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
 import io.quorate.storage.snapshot.Snapshots;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +121,13 @@ public final class StoppedNode implements NodeService, AutoCloseable {
     @Override
     public Genesis genesis() {
         return genesis;
+    }
+
+    /** The keystore stays closed. Any key will do, as every transaction is refused. */
+    @Override
+    public Signer nodeKey() {
+        SignatureScheme scheme = SignatureSchemes.ed25519();
+        return scheme.signer(scheme.generateSeed(new SecureRandom()));
     }
 
     @Override

@@ -231,7 +231,7 @@ final class Wiring {
                 instruments.timed(journal, store.pendingWrite()),
                 chain,
                 keys.validator(),
-                Optional.of(keys.account().signer()),
+                Optional.of(keys.node().signer()),
                 observer);
         Replica replica = new Replica(replicaConfig, replicaPorts, verifier);
         EpochEvents epochs =

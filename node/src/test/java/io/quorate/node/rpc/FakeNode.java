@@ -7,6 +7,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.ValidatorKeyring;
 import io.quorate.node.health.DiskHealth;
@@ -146,6 +147,11 @@ public final class FakeNode implements NodeService, BlockStore {
 
     public FakeNode() {
         seal(List.of(), List.of());
+    }
+
+    @Override
+    public Signer nodeKey() {
+        return DevelopmentKeys.BOB.node().signer();
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.types.PeerId;
 
-/** The Ed25519 key that names a node to its peers. It signs only data of the transport layer, never votes. Thread-safe. */
+/** The Ed25519 key that names a node to its peers. It never signs votes. Thread-safe. */
 public final class NodeKey {
     private final Signer signer;
     private final PeerId peerId;

@@ -37,7 +37,11 @@ public record Refusal(Cause cause, Duration ban, Optional<PeerFault> fault, Stri
         RESERVED_ONLY("only reserved nodes are accepted"),
         FULL("no free peer slot"),
         RANGE_FULL("no free peer slot for this address range"),
-        EVICTED("evicted to free a slot for a peer from another address");
+        EVICTED("evicted to free a slot for a peer from another address"),
+        NOT_A_MEMBER("the node key belongs to no member, and only members' nodes are accepted: prove the key with"
+                + " quorate member prove-key --role node, and have an owner run quorate member add-key"),
+        KEY_REVOKED("the node key is revoked, or its member has left or was expelled: a member's owner can admit a"
+                + " new node key with quorate member add-key");
 
         private final String message;
 

@@ -1,7 +1,6 @@
 package io.quorate.node.rpc.methods;
 
 import io.quorate.api.rpc.ErrorCode;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Caller;
@@ -50,10 +49,6 @@ final class TransactionSubmitter {
 
     private final Optional<SubmissionPace> pace;
     private final SecureRandom random = new SecureRandom();
-
-    /** Signs empty transactions. Anybody may ask for one, so it must not use the mempool share of the node's account. */
-    private final Signer emptyWriter =
-            SignatureSchemes.ed25519().signer(SignatureSchemes.ed25519().generateSeed(random));
 
     /**
      * Creates a submitter for a node.
@@ -125,7 +120,7 @@ final class TransactionSubmitter {
 
     /** Submits a new transaction without operations, within the same limits as one that the caller has signed. */
     CompletableFuture<Completion> writeEmpty(Caller caller, Duration timeout) throws RpcException {
-        Transaction empty = sign(emptyWriter, List.of());
+        Transaction empty = sign(node.nodeKey(), List.of());
         admit(caller, empty);
         TransactionBatch batch = new TransactionBatch();
         CompletableFuture<Completion> completion = relay(caller.from(), empty, batch, timeout);

@@ -107,9 +107,12 @@ final class LedgerState {
         return "outsider " + number;
     }
 
+    static String name(int validator) {
+        return "validator-" + validator;
+    }
+
     private static Genesis.Member member(int number) {
-        return new Genesis.Member(
-                "validator-" + number, key(consensus(number)), key(account(number)), new VotingPower(STAKE));
+        return new Genesis.Member(name(number), key(consensus(number)), key(account(number)), new VotingPower(STAKE));
     }
 
     static PublicKey key(String name) {

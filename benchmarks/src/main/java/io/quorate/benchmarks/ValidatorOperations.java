@@ -1,6 +1,10 @@
 package io.quorate.benchmarks;
 
+import com.google.protobuf.ByteString;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.KeyProofs;
 import io.quorate.chain.staking.StakingOperation;
@@ -10,7 +14,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.codec.SigningBytes;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.Bytes;
+import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
@@ -19,14 +23,12 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VotingPower;
-import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Operations about validators, with the real signatures that the ledger checks. */
 final class ValidatorOperations {
-    /** Number of validators that sign a grant: a quorum of four. */
-    static final int GRANTERS = 3;
+    /** Number of owners that approve a proposal: a quorum of four. */
+    static final int APPROVERS = 3;
 
     private ValidatorOperations() {}
 
@@ -47,12 +49,26 @@ final class ValidatorOperations {
         return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
-    /** One of the {@value #GRANTERS} signatures of a grant. */
-    static Operation grant(int number) {
-        int grant = number / GRANTERS;
-        byte[] id = ByteBuffer.allocate(16).putInt(grant).array();
-        return new StakingOperation.GrantStake(
-                Bytes.of(id), LedgerState.key(LedgerState.outsider(grant)), new VotingPower(1));
+    /** One of the {@value #APPROVERS} approvals of a proposal that sets the stake of the fourth member. */
+    static Operation approve(LedgerState state, int number) {
+        int proposals = number / APPROVERS;
+        BlockTime expiry = state.time().plus(Proposals.DEFAULT_LIFETIME);
+        GovernanceProto.OwnerAction.Builder action = GovernanceProto.OwnerAction.newBuilder();
+        action.getApproveBuilder()
+                .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                .setExpiry(expiry.millis())
+                .addActionsBuilder()
+                .getSetStakeBuilder()
+                .setMember(LedgerState.name(APPROVERS))
+                .setStake(proposals + 1L);
+        return OwnerRequests.operation(OwnerRequests.sign(
+                OwnerRequests.of(
+                        state.chain(),
+                        LedgerState.name(number % APPROVERS),
+                        proposals + 1L,
+                        expiry,
+                        List.of(action.build())),
+                LedgerState.signer(LedgerState.account(number % APPROVERS))));
     }
 
     /** Evidence that a validator proposed a block with too many transactions, in the first epoch. */

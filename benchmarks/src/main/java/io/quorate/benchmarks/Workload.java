@@ -225,19 +225,16 @@ public enum Workload {
             return ValidatorOperations.rotate(state, number);
         }
     },
-    /**
-     * Grants stake to accounts that already have some. Each grant is signed by three of four validators, and the third
-     * signature executes it.
-     */
-    GRANT_STAKE {
+    /** Approves proposals that set a member's stake. Three of four owners approve each, and the third executes it. */
+    APPROVE_PROPOSAL {
         @Override
         String sender(int number) {
-            return LedgerState.account(number % ValidatorOperations.GRANTERS);
+            return LedgerState.account(number % ValidatorOperations.APPROVERS);
         }
 
         @Override
         Operation operation(LedgerState state, int number) {
-            return ValidatorOperations.grant(number);
+            return ValidatorOperations.approve(state, number);
         }
     },
     /**

@@ -1,5 +1,8 @@
 package io.quorate.chain;
 
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.EpochEnd;
@@ -14,7 +17,7 @@ import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
-import io.quorate.protocol.types.Staking;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorSet;
@@ -41,11 +44,12 @@ final class BlockExecutor {
 
     private boolean hasEvidence;
 
-    /** Begins the block with its upkeep. */
-    BlockExecutor(ReadableState parent, Router router, BlockContext block) {
+    /** Begins the block with an upgrade that is due, and its upkeep. The node must have the modules for both. */
+    BlockExecutor(ReadableState parent, ModuleVersions modules, BlockContext block) {
         this.state = new Overlay(parent);
-        this.router = router;
         this.block = block;
+        this.totalWork = modules.upgrade(state, events);
+        this.router = modules.of(state).orElseThrow();
         Scope own = new Scope(state, WorkMeter.unlimited());
         PastSets.prune(own.state(), block.time()).forEach(epoch -> SlashRecords.forget(own.state(), epoch));
         Production.count(own.state(), block.epoch(), block.proposer());
@@ -61,7 +65,9 @@ final class BlockExecutor {
         boolean evidence = SubmitEvidence.isAloneIn(transaction);
         // The size of the validator set bounds the work of evidence, and no fault may be too large to slash.
         Scope scope = evidence ? new Scope(state, WorkMeter.unlimited()) : new Scope(state);
-        TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block);
+        // The price of a transaction covers this lookup.
+        Sender sender = new Members(state).sender(transaction.sender());
+        TransactionResult result = new TransactionExecutor(router, scope, transaction).execute(block, sender);
         if (evidence && !hasEvidence) {
             // Two certificates of a large set exceed the limit by themselves.
             hasEvidence = true;
@@ -77,12 +83,14 @@ final class BlockExecutor {
     }
 
     /** Ends the block after the included transactions. Call it once. */
-    Execution finish(Staking staking) {
+    Execution finish(Genesis genesis) {
         Scope scope = new Scope(state, WorkMeter.unlimited());
         TransactionWindow.advance(scope.state(), block.time(), included);
-        ValidatorSet next = block.lastOfEpoch()
-                ? new EpochEnd(scope.state(), block, staking, scope.events()).run()
-                : block.validators();
+        ValidatorSet next = block.validators();
+        if (block.lastOfEpoch()) {
+            next = new EpochEnd(scope.state(), block, genesis.staking(), scope.events()).run();
+            Governance.endEpoch(scope.state(), genesis, block, next, scope.events());
+        }
         scope.events().forEach(scope.meter()::charge);
         close(scope, true);
         return new Execution(
@@ -94,6 +102,8 @@ final class BlockExecutor {
         if (apply) {
             scope.state().applyTo(state);
             events.addAll(scope.events());
+        } else {
+            scope.onFailure().applyTo(state);
         }
     }
 }

@@ -2,10 +2,15 @@ package io.quorate.chain;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.members.KeySchemes;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.proto.ChainProto;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.EvidenceRules;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.ChainRules;
@@ -17,12 +22,17 @@ import io.quorate.chain.work.Price;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
+import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.time.Duration;
@@ -36,8 +46,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Executes blocks: replay protection, staking and slashing, and the calls of the modules that genesis names. Stateless and
- * thread-safe: all data is in the states passed to it.
+ * Executes blocks: replay protection, members, governance, staking and slashing, and the calls of the modules in force.
+ * Thread-safe: all data is in the states passed to it.
  */
 public final class Chain implements Application {
     /** Maximum number of modules. Each may add the work of a transaction to a block, as upkeep. */
@@ -64,6 +74,9 @@ public final class Chain implements Application {
     /** Refusal: the transaction exceeds the maximum length of transactions without evidence. */
     public static final String TOO_LONG = "TOO_LONG";
 
+    /** Refusal: this node lacks a module that is in force. */
+    public static final String UNSUPPORTED = "UNSUPPORTED";
+
     /** How much the clocks of nodes may differ from the time of blocks. */
     private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
@@ -77,8 +90,7 @@ public final class Chain implements Application {
     public static final long MAX_TRANSACTION_WORK = MAX_BLOCK_WORK / 4;
 
     private final ChainRules rules;
-    private final Router router;
-    private final ModuleSchemas schemas;
+    private final ModuleVersions modules;
 
     /** The outcome of a query. */
     public sealed interface Answer {
@@ -90,7 +102,7 @@ public final class Chain implements Application {
     /**
      * The chain of a genesis.
      *
-     * @param modules the loaded modules, of which it runs those that genesis names, in the versions that it names
+     * @param modules the loaded modules, of which it runs the versions that genesis and upgrades name
      * @param votes the scheme of consensus votes
      * @param transactions the scheme of transactions
      * @throws IllegalArgumentException if a module is missing, has a reserved name or code, or its settings are malformed
@@ -101,20 +113,48 @@ public final class Chain implements Application {
             SignatureScheme votes,
             SignatureScheme transactions,
             ModuleErrors errors) {
-        this.rules = new ChainRules(
-                genesis.chain(),
-                genesis.restart().map(Genesis.Restart::chain),
-                genesis.staking(),
-                votes,
-                Verifier.of(genesis, votes, transactions));
-        this.router = new Router(rules, genesis.modules(), modules, errors);
-        this.schemas =
-                ModuleSchemas.of(router.hosts().stream().map(ModuleHost::schema).toList());
+        this(genesis, ModuleSource.of(modules), votes, transactions, errors);
     }
 
-    /** The schemas of the modules that this chain runs. */
+    /** As the other constructor, with modules that are found when the chain names them. */
+    public Chain(
+            Genesis genesis,
+            ModuleSource modules,
+            SignatureScheme votes,
+            SignatureScheme transactions,
+            ModuleErrors errors) {
+        this.rules =
+                new ChainRules(genesis, new KeySchemes(votes, transactions), Verifier.of(genesis, votes, transactions));
+        this.modules = new ModuleVersions(rules, modules, errors);
+    }
+
+    /** The schemas of the newest modules that this object has run, to present calls and results. */
     public ModuleSchemas schemas() {
-        return schemas;
+        return modules.newest().schemas();
+    }
+
+    /** The parameters, modules and protocol version on a state. */
+    public Configuration configuration(ReadableState state) {
+        return new Configuration(rules.genesis(), state);
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state) {
+        return Optional.of(configuration(state).parameters());
+    }
+
+    @Override
+    public Optional<String> unsupported(ReadableState state) {
+        return modules.unsupported(state);
+    }
+
+    /** Why this node could not apply an upgrade to a state, as a line that says what to install; empty if it is ready. */
+    public Optional<String> unsupported(ReadableState state, GovernanceProto.Upgrade upgrade) {
+        return modules.unsupported(state, upgrade);
+    }
+
+    private Refusal unsupportedRefusal(ReadableState state) {
+        return new Refusal(UNSUPPORTED, unsupported(state).orElse("this node lacks a module"));
     }
 
     /**
@@ -130,7 +170,7 @@ public final class Chain implements Application {
                     restart.get().stateRoot(), StateChanges.NONE, List.of(), List.of(), genesis.validators(), 0);
         }
         Overlay state = StakingRules.firstEntries(genesis);
-        router.hosts().forEach(host -> host.initialize(state));
+        modules.of(state).orElseThrow().hosts().forEach(host -> host.initialize(state));
         return new Execution(
                 StateTree.update(state),
                 new StateChanges(state.changes()),
@@ -147,8 +187,13 @@ public final class Chain implements Application {
      * @param request a message of the module's query type
      */
     public Answer query(ReadableState state, Height height, BlockTime time, String module, ByteString request) {
+        Optional<Router> router = modules.of(state);
+        if (router.isEmpty()) {
+            return new Answer.Refused(unsupportedRefusal(state));
+        }
         try {
-            return router.host(module)
+            return router.get()
+                    .host(module)
                     .map(host -> host.query(new Scope(state), height, time, request))
                     .orElseGet(() -> new Answer.Refused(new Refusal(
                             ChainFailures.UNKNOWN_MODULE.code(), "no module of this name answers queries")));
@@ -170,6 +215,9 @@ public final class Chain implements Application {
     /** @param proposing whether the block may end before its last transaction */
     private Outcome execute(
             boolean proposing, ReadableState parent, BlockContext context, List<Transaction> transactions) {
+        unsupported(parent).ifPresent(reason -> {
+            throw new IllegalStateException("cannot execute block " + context.height() + ": " + reason);
+        });
         Set<TransactionId> ids = new LinkedHashSet<>();
         int accusations = 0;
         for (Transaction transaction : transactions) {
@@ -187,18 +235,18 @@ public final class Chain implements Application {
                         "more than " + MAX_ACCUSATIONS + " transactions of the block bring evidence"));
             }
         }
-        BlockExecutor block = new BlockExecutor(parent, router, context);
+        BlockExecutor block = new BlockExecutor(parent, modules, context);
         for (Transaction transaction : transactions) {
             if (!block.tryInclude(transaction)) {
                 return proposing
-                        ? block.finish(rules.staking())
+                        ? block.finish(rules.genesis())
                         : new Outcome.Invalid(new Refusal(
                                 BLOCK_WORK_EXCEEDED,
                                 transaction + " takes the block over its limit of " + MAX_BLOCK_WORK
                                         + " units of work"));
             }
         }
-        return block.finish(rules.staking());
+        return block.finish(rules.genesis());
     }
 
     // ledger.md, Transactions: at most once, and only up to its expiry, at most 1 h of block time ahead
@@ -213,13 +261,26 @@ public final class Chain implements Application {
         }
         if (transaction.size() > Transaction.MAX_BYTES
                 && (transaction.size() > rules.verifier().maxAccusationBytes()
-                        || check(transaction, operation -> {}).isPresent())) {
+                        // Only evidence passes, whatever the modules.
+                        || check(modules.newest(), transaction, operation -> {}).isPresent())) {
             return Optional.of(tooLong(transaction));
         }
         if (TransactionWindow.contains(parent, transaction.id())) {
             return Optional.of(new Refusal(ALREADY_KNOWN, transaction + " has executed before"));
         }
-        return Optional.empty();
+        return refuseSender(parent, transaction);
+    }
+
+    @Override
+    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        Sender sender = new Members(state).sender(transaction.sender());
+        return SenderRights.denial(rules.genesis().access(), sender, transaction)
+                .map(Chain::refusal);
+    }
+
+    @Override
+    public Share share(ReadableState state, Transaction transaction) {
+        return SenderRights.share(new Members(state).sender(transaction.sender()), transaction);
     }
 
     /** It has expired, expires too late, or has an operation that fails its check. */
@@ -228,7 +289,7 @@ public final class Chain implements Application {
         try {
             return now.isAfter(transaction.expiry().plus(CLOCK_MARGIN))
                     || transaction.expiry().isAfter(now.plus(TransactionWindow.MAX_AHEAD.plus(CLOCK_MARGIN)))
-                    || check(transaction, operation -> {}).isPresent();
+                    || check(modules.newest(), transaction, operation -> {}).isPresent();
         } catch (Error e) {
             // An error in the check of a module must not end the thread of the caller.
             return true;
@@ -236,7 +297,7 @@ public final class Chain implements Application {
     }
 
     /** Checks the operations without state, and passes on those that are valid. */
-    private Optional<Refusal> check(Transaction transaction, Consumer<ChainProto.Operation> valid) {
+    private Optional<Refusal> check(Router router, Transaction transaction, Consumer<ChainProto.Operation> valid) {
         if (transaction.size() > Transaction.MAX_BYTES && !isAccusation(transaction)) {
             return Optional.of(tooLong(transaction));
         }
@@ -263,8 +324,14 @@ public final class Chain implements Application {
 
     @Override
     public Optional<Refusal> withhold(ReadableState last, BlockTime time, Transaction transaction) {
+        Optional<Router> found = modules.of(last);
+        if (found.isEmpty()) {
+            return Optional.of(unsupportedRefusal(last));
+        }
+        Router router = found.get();
         Map<String, List<ByteString>> calls = new LinkedHashMap<>();
         Optional<Refusal> invalid = check(
+                router,
                 transaction,
                 operation -> calls.computeIfAbsent(operation.getModule(), name -> new ArrayList<>())
                         .add(operation.getCall()));
@@ -281,7 +348,7 @@ public final class Chain implements Application {
         }
     }
 
-    /** Encodes the operation that submits evidence. It must be alone in its transaction; anyone may send it. */
+    /** Encodes the operation that submits evidence. It must be alone in its transaction; any key that may send transactions may send it. */
     @Override
     public byte[] accusation(Evidence evidence) {
         return new SubmitEvidence(evidence).encode();

@@ -12,6 +12,17 @@ public final class ChainFailures {
             reason("MALFORMED_OPERATION", 0, "the operation cannot be decoded, or a field is outside its limits");
     public static final FailureReason EVIDENCE_NOT_ALONE =
             reason("MALFORMED_OPERATION", 1, "evidence must be the only operation of its transaction");
+    public static final FailureReason GOVERNANCE_NOT_ALONE =
+            reason("MALFORMED_OPERATION", 2, "a call of governance must be the only operation of its transaction");
+    public static final FailureReason UNKNOWN_SENDER = reason(
+            "UNKNOWN_SENDER",
+            0,
+            "the key {} belongs to no member: a member's operator must register it as an instance first");
+    public static final FailureReason KEY_REVOKED = reason("KEY_REVOKED", 0, "the key {} of member {} was revoked");
+    public static final FailureReason MEMBER_EXPELLED =
+            reason("KEY_REVOKED", 1, "the key {} belongs to member {}, which was expelled");
+    public static final FailureReason NOT_PERMITTED =
+            reason("NOT_PERMITTED", 0, "a member's {} key cannot call modules: sign with an operator or instance key");
     public static final FailureReason WORK_LIMIT_EXCEEDED = reason(
             "WORK_LIMIT_EXCEEDED",
             0,

@@ -4,7 +4,6 @@ import io.quorate.chain.slashing.Slash;
 import io.quorate.chain.slashing.SlashRecords;
 import io.quorate.chain.staking.ActivationForecast;
 import io.quorate.chain.staking.ConsensusKeys;
-import io.quorate.chain.staking.Grant;
 import io.quorate.chain.staking.StakeTotals;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.state.StateTree;
@@ -15,7 +14,6 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
@@ -46,11 +44,6 @@ public record ChainQueries(ReadableState state) {
      */
     public SortedMap<PublicKey, Epoch> pendingChanges() {
         return ActivationForecast.of(state);
-    }
-
-    /** The grant of stake with this id, if a validator has signed it. */
-    public Optional<Grant> grant(Bytes id) {
-        return Grant.find(state, id);
     }
 
     /** Sums over all accounts with stake. */

@@ -1,19 +1,25 @@
 package io.quorate.chain;
 
 import com.google.protobuf.Message;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.WriteContext;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.ValidatorAccount;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.chain.store.TableStore;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
@@ -59,7 +65,22 @@ final class ModuleContexts {
 
         @Override
         public Optional<ChainId> previousChain() {
-            return host.rules().previousChain();
+            return host.rules().genesis().restart().map(Genesis.Restart::chain);
+        }
+
+        @Override
+        public Access access() {
+            return host.rules().genesis().access();
+        }
+
+        @Override
+        public Optional<PublicKey> memberAccount(String member) {
+            return new Members(scope.state()).find(member).map(found -> Members.key(found.getAccount()));
+        }
+
+        @Override
+        public Optional<PublicKey> instanceKey(String instance) {
+            return new Members(scope.state()).instance(instance).map(Sender::address);
         }
 
         @Override
@@ -122,10 +143,34 @@ final class ModuleContexts {
 
     static final class OfCall extends OfBlock implements CallContext {
         private final Transaction transaction;
+        private final Sender sender;
 
-        OfCall(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block, Transaction transaction) {
+        OfCall(ModuleHost<?, ?, ?, ?> host, Scope scope, BlockContext block, Transaction transaction, Sender sender) {
             super(host, scope, block);
             this.transaction = transaction;
+            this.sender = sender;
+        }
+
+        @Override
+        public Optional<String> member() {
+            return sender.active().map(key -> key.member().getName());
+        }
+
+        @Override
+        public boolean isOperator() {
+            return sender.has(Role.OPERATOR);
+        }
+
+        @Override
+        public Optional<String> instance() {
+            return sender.active().map(key -> key.key().getInstance()).filter(name -> !name.isEmpty());
+        }
+
+        @Override
+        public boolean mayWrite(String name) {
+            return sender.owns(name)
+                    || (access() == Access.OPEN
+                            && Names.member(name).flatMap(this::memberAccount).isEmpty());
         }
 
         @Override

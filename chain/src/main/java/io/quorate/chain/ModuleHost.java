@@ -19,6 +19,7 @@ import io.quorate.protocol.types.ModuleSpec;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -51,6 +52,16 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
         }
     }
 
+    /** Migrates the entries of an earlier version or, if there was none, initializes the module. */
+    void install(Scope scope, Optional<Integer> fromVersion) {
+        run(scope, fromVersion.isPresent() ? "migrate" : "initialize", () -> {
+            TableStore store = new TableStore(scope.state(), schema);
+            fromVersion.ifPresentOrElse(
+                    version -> module.migrate(store, version), () -> module.initialize(store, settings));
+            return true;
+        });
+    }
+
     /** Decodes and checks a call, as {@link Router#decode}. */
     Router.Call decode(ByteString encoded) {
         C call = Encoding.decodeStrictly(schema.call(), encoded);
@@ -63,8 +74,8 @@ record ModuleHost<S extends Message, C extends Message, R extends Message, Q ext
             }
             throw unexpected("check", e);
         }
-        return (scope, block, transaction) -> run(scope, "execute", () -> {
-            R result = module.execute(new ModuleContexts.OfCall(this, scope, block, transaction), call);
+        return (scope, block, transaction, sender) -> run(scope, "execute", () -> {
+            R result = module.execute(new ModuleContexts.OfCall(this, scope, block, transaction, sender), call);
             return Result.of(schema.name(), Objects.requireNonNull(result, "execute returned null"));
         });
     }

@@ -1,5 +1,7 @@
 package io.quorate.chain;
 
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Table;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The schemas of a chain's modules, including "staking" and "slashing". They need no code of a module. Immutable. */
+/** The schemas of a chain's modules, including the chain's own. They need no code of a module. Immutable. */
 public final class ModuleSchemas {
     private final List<ModuleSchema<?, ?, ?, ?>> all;
 
@@ -26,6 +28,8 @@ public final class ModuleSchemas {
         List<ModuleSchema<?, ?, ?, ?>> all = new ArrayList<>(modules);
         all.add(StakingRules.schema());
         all.add(EvidenceRules.schema());
+        all.add(Members.SCHEMA);
+        all.add(Governance.SCHEMA);
         return new ModuleSchemas(all);
     }
 
@@ -35,8 +39,13 @@ public final class ModuleSchemas {
      * @throws IllegalArgumentException if a schema in genesis is malformed
      */
     public ModuleSchemas forGenesis(Genesis genesis) {
+        return forModules(genesis.modules());
+    }
+
+    /** As {@link #forGenesis}, for the modules after an upgrade. */
+    public ModuleSchemas forModules(List<ModuleSpec> modules) {
         List<ModuleSchema<?, ?, ?, ?>> named = new ArrayList<>();
-        for (ModuleSpec spec : genesis.modules()) {
+        for (ModuleSpec spec : modules) {
             spec.jar()
                     .ifPresentOrElse(
                             jar -> named.add(SchemaCodec.decode(jar.schema())),

@@ -1,5 +1,10 @@
 package io.quorate.chain;
 
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.ModuleChecks;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
@@ -11,7 +16,9 @@ import io.quorate.chain.staking.ChainRules;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.chain.staking.StakingRules;
+import io.quorate.chain.work.WorkMeter;
 import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Transaction;
 import java.util.LinkedHashMap;
@@ -21,25 +28,25 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The modules of a chain by name, with its own two, "staking" and "slashing". Immutable. */
-final class Router {
+/** One version of each of a chain's modules, by name, and the chain's own modules. Immutable. */
+final class Router implements ModuleChecks {
+    private static final List<String> OWN =
+            List.of(StakingOperation.MODULE, SubmitEvidence.MODULE, Members.MODULE, Governance.MODULE);
+
     /** The chain's own modules, and the prefixes of its events. */
-    private static final List<String> RESERVED =
-            List.of(StakingOperation.MODULE, SubmitEvidence.MODULE, "chain", "epoch", "validator");
+    private static final List<String> RESERVED = Stream.concat(OWN.stream(), Stream.of("chain", "epoch", "validator"))
+            .toList();
 
     private final ChainRules rules;
     private final Map<String, ModuleHost<?, ?, ?, ?>> hosts = new LinkedHashMap<>();
+    private final ModuleSchemas schemas;
 
     /** A call that was decoded and checked. */
     interface Call {
-        Result execute(Scope scope, BlockContext block, Transaction transaction);
+        Result execute(Scope scope, BlockContext block, Transaction transaction, Sender sender);
     }
 
-    Router(
-            ChainRules rules,
-            List<ModuleSpec> specs,
-            List<? extends ChainModule<?, ?, ?, ?>> available,
-            ModuleErrors errors) {
+    Router(ChainRules rules, List<ModuleSpec> specs, ModuleSource source, ModuleErrors errors) {
         this.rules = rules;
         if (specs.size() > Chain.MAX_MODULES) {
             throw new IllegalArgumentException("a chain has at most " + Chain.MAX_MODULES + " modules");
@@ -48,15 +55,14 @@ final class Router {
             if (RESERVED.contains(spec.name()) || hosts.containsKey(spec.name())) {
                 throw new IllegalArgumentException("the module name " + spec.name() + " is taken: choose another");
             }
-            ChainModule<?, ?, ?, ?> module = available.stream()
-                    .filter(each -> each.schema().name().equals(spec.name())
-                            && each.schema().version() == spec.version())
-                    .findFirst()
+            ChainModule<?, ?, ?, ?> module = source.find(spec)
                     .orElseThrow(() -> new IllegalArgumentException("the chain needs version " + spec.version()
                             + " of module " + spec.name() + ", which is not loaded"));
             module.schema().failures().forEach(reason -> requireUnreserved(spec, reason.code()));
             hosts.put(spec.name(), ModuleHost.of(module, spec, rules, errors));
         }
+        this.schemas =
+                ModuleSchemas.of(hosts.values().stream().map(ModuleHost::schema).toList());
     }
 
     private static void requireUnreserved(ModuleSpec spec, String code) {
@@ -65,7 +71,39 @@ final class Router {
         }
     }
 
-    /** The modules in the order of genesis, without the chain's own. */
+    Access access() {
+        return rules.genesis().access();
+    }
+
+    ModuleSchemas schemas() {
+        return schemas;
+    }
+
+    @Override
+    public boolean acceptsSettings(ModuleSpec spec, WorkMeter meter) {
+        try {
+            ModuleHost.of(host(spec.name()).orElseThrow().module(), spec, rules, ModuleErrors.IGNORE)
+                    .install(new Scope(key -> Optional.empty(), meter), Optional.empty());
+            return true;
+        } catch (IllegalArgumentException | RejectedException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isWellFormed(ModuleSpec spec, int modules) {
+        try {
+            return modules <= Chain.MAX_MODULES
+                    && !RESERVED.contains(spec.name())
+                    && spec.jar().map(jar -> SchemaCodec.decode(jar.schema())).stream()
+                            .allMatch(
+                                    schema -> schema.name().equals(spec.name()) && schema.version() == spec.version());
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** The modules in the order of their upkeep, without the chain's own. */
     List<ModuleHost<?, ?, ?, ?>> hosts() {
         return List.copyOf(hosts.values());
     }
@@ -76,7 +114,7 @@ final class Router {
 
     /** The module that an operation names, however malformed the rest is; the empty string if the chain lacks it. */
     String moduleOf(byte[] operation) {
-        return Stream.concat(Stream.of(StakingOperation.MODULE, SubmitEvidence.MODULE), hosts.keySet().stream())
+        return Stream.concat(OWN.stream(), hosts.keySet().stream())
                 .filter(name -> Operation.isFor(name, operation))
                 .findFirst()
                 .orElse("");
@@ -92,7 +130,7 @@ final class Router {
     Call decode(ChainProto.Operation operation, boolean alone) {
         switch (operation.getModule()) {
             case StakingOperation.MODULE -> {
-                StakingOperation call = StakingRules.decode(rules, operation.getCall());
+                StakingOperation call = StakingOperation.decode(operation.getCall());
                 return privileged(context -> StakingRules.execute(context, call));
             }
             case SubmitEvidence.MODULE -> {
@@ -103,6 +141,18 @@ final class Router {
                 SubmitEvidence call = SubmitEvidence.decode(operation.getCall());
                 return privileged(context -> EvidenceRules.submit(context, call));
             }
+            case Members.MODULE -> {
+                return privileged(InstanceRules.decode(operation.getCall()));
+            }
+            case Governance.MODULE -> {
+                if (!alone) {
+                    // Whoever carries an owner request must not be able to make it fail.
+                    throw ChainFailures.GOVERNANCE_NOT_ALONE.reject();
+                }
+                Governance.Call call = Governance.decode(operation.getCall());
+                return (scope, block, transaction, sender) ->
+                        call.execute(context(scope, block, transaction, sender), this, scope.onFailure());
+            }
             default -> {
                 return host(operation.getModule())
                         .orElseThrow(ChainFailures.UNKNOWN_MODULE::reject)
@@ -112,7 +162,10 @@ final class Router {
     }
 
     private Call privileged(Function<StakingContext, Result> rule) {
-        return (scope, block, transaction) ->
-                rule.apply(new StakingContext(scope.state(), rules, block, transaction, scope.events()));
+        return (scope, block, transaction, sender) -> rule.apply(context(scope, block, transaction, sender));
+    }
+
+    private StakingContext context(Scope scope, BlockContext block, Transaction transaction, Sender sender) {
+        return new StakingContext(scope.state(), rules, block, transaction, sender, scope.events());
     }
 }

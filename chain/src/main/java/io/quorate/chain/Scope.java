@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Scope {
     private final Overlay state;
     private final List<Event> events = new ArrayList<>();
+    private final ReadableState base;
+    private @Nullable Overlay onFailure;
     private @Nullable Throwable readFailure;
 
     /** A scope with the work limit of a transaction. */
@@ -25,7 +27,8 @@ final class Scope {
     }
 
     Scope(ReadableState base, WorkMeter meter) {
-        this.state = new Overlay(key -> read(base, key), meter);
+        this.base = key -> read(base, key);
+        this.state = new Overlay(this.base, meter);
     }
 
     private Optional<byte[]> read(ReadableState base, StateKey key) {
@@ -41,6 +44,14 @@ final class Scope {
         return state;
     }
 
+    /** Changes that take the place of those in {@link #state} if the scope fails. They are few, and not metered. */
+    Overlay onFailure() {
+        if (onFailure == null) {
+            onFailure = new Overlay(base);
+        }
+        return onFailure;
+    }
+
     WorkMeter meter() {
         return state.meter();
     }
@@ -51,14 +62,18 @@ final class Scope {
 
     /** Throws what a module may have caught: the failure of a read, or the rejection for an exhausted limit. */
     void rethrow() {
+        rethrowReadFailure();
+        if (meter().isExhausted()) {
+            throw ChainFailures.WORK_LIMIT_EXCEEDED.reject(Chain.MAX_TRANSACTION_WORK);
+        }
+    }
+
+    void rethrowReadFailure() {
         if (readFailure instanceof Error error) {
             throw error;
         }
         if (readFailure instanceof RuntimeException exception) {
             throw exception;
-        }
-        if (meter().isExhausted()) {
-            throw ChainFailures.WORK_LIMIT_EXCEEDED.reject(Chain.MAX_TRANSACTION_WORK);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.chain;
 
+import io.quorate.chain.members.Sender;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.RejectedException;
@@ -33,10 +34,15 @@ final class TransactionExecutor {
     }
 
     /** After a failure the scope's work counts, but its changes and events must be discarded. */
-    TransactionResult execute(BlockContext block) {
+    TransactionResult execute(BlockContext block, Sender sender) {
         try {
             try {
-                return apply(decode(), block);
+                scope.meter().charge(Price.TRANSACTION);
+                // The block is valid by its parent's state, but an earlier transaction may have revoked the key.
+                SenderRights.denial(router.access(), sender, transaction).ifPresent(denial -> {
+                    throw denial;
+                });
+                return apply(decode(), block, sender);
             } catch (RejectedException e) {
                 scope.meter().charge(Price.BYTE_WRITTEN, e.failure().encodeDetails().length);
                 return failed(e.failure());
@@ -49,7 +55,6 @@ final class TransactionExecutor {
     private List<Router.Call> decode() {
         List<byte[]> operations = transaction.operations();
         List<Router.Call> calls = new ArrayList<>(operations.size());
-        scope.meter().charge(Price.TRANSACTION);
         for (current = 0; current < operations.size(); current++) {
             byte[] operation = operations.get(current);
             scope.meter().charge(Price.OPERATION);
@@ -63,12 +68,13 @@ final class TransactionExecutor {
         return calls;
     }
 
-    private TransactionResult apply(List<Router.Call> calls, BlockContext block) {
+    private TransactionResult apply(List<Router.Call> calls, BlockContext block, Sender sender) {
         List<byte[]> results = new ArrayList<>(calls.size());
         int bytes = 0;
         for (current = 0; current < calls.size(); current++) {
-            byte[] result =
-                    calls.get(current).execute(scope, block, transaction).encode();
+            byte[] result = calls.get(current)
+                    .execute(scope, block, transaction, sender)
+                    .encode();
             scope.meter().charge(Price.BYTE_WRITTEN, result.length);
             bytes += result.length;
             if (bytes > MAX_RESULT_BYTES) {
@@ -83,6 +89,8 @@ final class TransactionExecutor {
         return failure.toResult(
                 transaction.id(),
                 current,
-                router.moduleOf(transaction.operations().get(current)));
+                transaction.operations().isEmpty()
+                        ? ""
+                        : router.moduleOf(transaction.operations().get(current)));
     }
 }

@@ -32,15 +32,12 @@ import io.quorate.cli.transactions.KvCommand;
 import io.quorate.cli.transactions.QueryCommand;
 import io.quorate.cli.transactions.SendCommand;
 import io.quorate.cli.transactions.TxCommand;
-import io.quorate.cli.validators.GrantCommand;
 import io.quorate.cli.validators.ValidatorCommand;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** All commands. The class of a command is loaded only when it is needed, which keeps start-up fast. */
 enum Command {
@@ -112,9 +109,7 @@ enum Command {
             case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
-            case VALIDATOR ->
-                CommandSpec.forAnnotatedObject(new ValidatorCommand(terminal))
-                        .addSubcommand("grant", new CommandLine(new GrantCommand(terminal)));
+            case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal).specification(subcommand);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);

@@ -39,7 +39,6 @@ import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,12 +135,6 @@ final class LedgerFailures {
     Operation rotation(Signer account, Signer old, Signer next) {
         byte[] statement = KeyProofs.rotation(ledger.chain(), account.publicKey(), old.publicKey(), next.publicKey());
         return new StakingOperation.RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
-    }
-
-    static Operation grant(String id, PublicKey account, long amount) {
-        byte[] bytes =
-                Arrays.copyOf(Sha256.hash(id.getBytes(StandardCharsets.UTF_8)).toBytes(), 16);
-        return new StakingOperation.GrantStake(Bytes.of(bytes), account, new VotingPower(amount));
     }
 
     /** Evidence that a validator voted for two blocks in one round. */
@@ -328,18 +321,13 @@ final class LedgerFailures {
             case "NOT_A_VALIDATOR" -> {
                 fails(code, sender, join("nobody", sender, ledger.newAccount()));
                 fails(code, sender, new StakingOperation.Leave());
-                fails(code, sender, grant(topic, sender.publicKey(), 1));
             }
             case "CHANGE_PENDING" -> fails(code, alice(), rotated(ledger.newAccount()), rotated(ledger.newAccount()));
             case "ALREADY_A_VALIDATOR" -> fails(code, alice(), join("alice", alice(), ledger.newAccount()));
             case "NOT_JAILED" -> fails(code, alice(), new StakingOperation.Unjail());
             case "KEY_TAKEN" -> fails(code, alice(), rotated(BOB.validator().signer()));
             case "INVALID_KEY", "INVALID_PROOF" -> badKeys();
-            case "GRANT_MISMATCH" ->
-                fails(code, alice(), grant(topic, sender.publicKey(), 1), grant(topic, sender.publicKey(), 2));
-            case "ALREADY_SIGNED" ->
-                fails(code, alice(), grant(topic, sender.publicKey(), 1), grant(topic, sender.publicKey(), 1));
-            case "STAKE_LIMIT" -> fails(code, alice(), grant(topic, sender.publicKey(), 1L << 61));
+
             case "FUTURE_EVIDENCE", "INVALID_EVIDENCE" -> badEvidence(sender);
             case "TOO_MANY_INSTANCES" -> fails(code, sender, many(LedgerByCurl.INSTANCES + 1, name -> register(name)));
             case "TOO_MANY_OPEN_DECISIONS" ->

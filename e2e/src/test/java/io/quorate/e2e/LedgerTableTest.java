@@ -10,7 +10,6 @@ import static io.quorate.e2e.LedgerByCurl.HEAVY;
 import static io.quorate.e2e.LedgerByCurl.HEAVY_WEIGHT;
 import static io.quorate.e2e.LedgerByCurl.SEVEN;
 import static io.quorate.e2e.LedgerByCurl.with;
-import static io.quorate.e2e.LedgerFailures.grant;
 import static io.quorate.e2e.LedgerFailures.open;
 import static io.quorate.e2e.LedgerFailures.put;
 import static io.quorate.e2e.LedgerFailures.register;
@@ -288,11 +287,6 @@ class LedgerTableTest {
             awaitNoSeat(ERIN);
             ledger().fails("NO_STAKE", ERIN, List.of(new StakingOperation.Unjail()));
 
-            grantByAll(ERIN, 2);
-            assertQueued(ERIN, new StakingOperation.Unjail());
-            assertThat(awaitSeat(ERIN, erins.publicKey()).path("power").asLong())
-                    .isEqualTo(2);
-
             ObjectNode finn = ledger().seat(FINN.publicKey()).orElseThrow();
             Operation twoVotes =
                     failures().equivocation(finn, finns, finn.path("epoch").asLong());
@@ -334,15 +328,6 @@ class LedgerTableTest {
             ledger().until(
                             "no place in the set",
                             () -> ledger().seat(account.publicKey()).isEmpty());
-        }
-
-        private void grantByAll(Signer account, long amount) throws Exception {
-            Operation grant = grant(ledger().name("grant"), account.publicKey(), amount);
-            for (DevelopmentKeys validator : List.of(ALICE, BOB, CHARLIE)) {
-                StakingResult.Granted granted = (StakingResult.Granted) ledger().succeed(account(validator), grant);
-                assertThat(granted.executed()).isEqualTo(validator == CHARLIE);
-            }
-            ledger().fails("ALREADY_GRANTED", account(ALICE), List.of(grant));
         }
     }
 

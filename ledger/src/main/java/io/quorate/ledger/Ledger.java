@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Operation;
@@ -48,7 +50,7 @@ public final class Ledger {
     }
 
     /**
-     * Decodes an operation of a built-in module, of staking or of slashing into its record.
+     * Decodes an operation of a built-in module or of the chain's own into its record, if it has one.
      *
      * @throws IllegalArgumentException if it is malformed, or of another module
      */
@@ -61,6 +63,9 @@ public final class Ledger {
             case KvModule.NAME -> KvOperation.of(Encoding.decodeStrictly(KvProto.Call.getDefaultInstance(), call));
             case StakingOperation.MODULE -> StakingOperation.decode(call);
             case SubmitEvidence.MODULE -> SubmitEvidence.decode(call);
+            case Members.MODULE -> Operation.of(Members.MODULE, Encoding.decodeStrictly(Members.SCHEMA.call(), call));
+            case Governance.MODULE ->
+                Operation.of(Governance.MODULE, Encoding.decodeStrictly(Governance.SCHEMA.call(), call));
             default -> throw new IllegalArgumentException("the operation is not of a built-in module");
         };
     }
@@ -76,6 +81,8 @@ public final class Ledger {
             case KvModule.NAME -> KvResult.decode(encoded);
             case StakingOperation.MODULE -> StakingResult.decode(encoded);
             case SubmitEvidence.MODULE -> Slashed.decode(encoded);
+            case Members.MODULE -> Result.of(Members.MODULE, Result.decode(Members.SCHEMA.result(), encoded));
+            case Governance.MODULE -> Result.of(Governance.MODULE, Result.decode(Governance.SCHEMA.result(), encoded));
             default -> throw new IllegalArgumentException("the result is not of a built-in module");
         };
     }

@@ -2,16 +2,14 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.staking.ActivationQueue;
-import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.StakingOperation.Unjail;
-import io.quorate.chain.staking.StakingResult;
 import io.quorate.chain.staking.ValidatorStatus;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
@@ -207,89 +205,45 @@ class ChangeTest {
         assertThat(chain.epoch().number()).isLessThan(10);
     }
 
-    // ---- grants
+    // ---- stake
 
     @Test
-    void aGrantIsExecutedOnceAQuorumHasSignedIt() {
-        StakingChain chain = StakingChain.of(10, 10, 10, 10);
-        GrantStake grant = StakingChain.grant(1, "x", 7);
-
-        assertThat(chain.succeed("a", grant))
-                .isEqualTo(new StakingResult.Granted(new VotingPower(10), new VotingPower(27), false));
-        chain.succeed("b", grant);
-        assertThat(chain.queries().validator(StakingChain.account("x"))).isEmpty();
-        assertThat(chain.succeed("c", grant))
-                .isEqualTo(new StakingResult.Granted(new VotingPower(30), new VotingPower(27), true));
-
-        assertThat(chain.stake("x")).isEqualTo(7);
-        assertThat(chain.fail("d", grant)).as("once ever").isEqualTo("ALREADY_GRANTED");
-        chain.succeed("x", StakingChain.join("x"));
-        chain.endEpoch();
-        assertThat(chain.members()).isEqualTo("a:10 b:10 c:10 d:10 x:7");
-    }
-
-    @Test
-    void onlyValidatorsOfTheCurrentSetSignGrantsAndEachOnce() {
-        StakingChain chain = StakingChain.of(StakingChain.allotting(5, "x"), 10, 10, 10, 10);
-        GrantStake grant = StakingChain.grant(1, "x", 7);
-
-        assertThat(chain.fail("x", grant)).isEqualTo("NOT_A_VALIDATOR");
-        chain.succeed("a", grant);
-        assertThat(chain.fail("a", grant)).isEqualTo("ALREADY_SIGNED");
-        assertThat(chain.fail("b", StakingChain.grant(1, "x", 8))).isEqualTo("GRANT_MISMATCH");
-        assertThat(chain.fail("b", StakingChain.grant(1, "y", 7))).isEqualTo("GRANT_MISMATCH");
-    }
-
-    @Test
-    void theSignatureOfAValidatorThatLeftDoesNotCount() {
+    void theApprovalOfAValidatorThatLeftDoesNotCount() {
         StakingChain chain = StakingChain.of(10, 10, 10);
-        GrantStake grant = StakingChain.grant(1, "x", 7);
-        chain.succeed("c", grant);
+        GovernanceProto.Proposal proposal = chain.propose(StakingChain.setStake("b", 7));
+        chain.approve(proposal, "c");
         chain.succeed("c", new Leave());
         chain.endEpoch();
         assertThat(chain.members()).isEqualTo("a:10 b:10");
 
-        assertThat(chain.succeed("a", grant))
-                .isEqualTo(new StakingResult.Granted(new VotingPower(10), new VotingPower(14), false));
+        GovernanceProto.Tally tally = chain.approve(proposal, "a");
+
+        assertThat(List.of(tally.getApprovedPower(), tally.getQuorum())).containsExactly(10L, 14L);
+        assertThat(chain.stake("b")).isEqualTo(10);
     }
 
     @Test
     void aValidatorsPowerIsUpdatedWhenTheEpochEnds() {
         StakingChain chain = StakingChain.of(30, 30, 30);
-        GrantStake grant = StakingChain.grant(1, "a", 20);
-        chain.succeed("a", grant);
-        chain.succeed("b", grant);
+        chain.approve(chain.propose(StakingChain.setStake("a", 50), StakingChain.setStake("b", 20)), "a", "b");
 
         assertThat(chain.stake("a")).isEqualTo(50);
         assertThat(chain.members()).isEqualTo("a:30 b:30 c:30");
         chain.endEpoch();
-        assertThat(chain.members()).isEqualTo("a:50 b:30 c:30");
+        assertThat(chain.members()).isEqualTo("a:50 b:20 c:30");
     }
 
     @Test
     void theTotalStakeIsLimited() {
-        StakingChain chain = StakingChain.of(VotingPower.LIMIT - 5);
+        long half = VotingPower.LIMIT / 2;
+        StakingChain chain = StakingChain.of(half - 5);
 
-        assertThat(chain.fail("a", StakingChain.grant(1, "x", 6))).isEqualTo("STAKE_LIMIT");
-        chain.succeed("a", StakingChain.grant(2, "x", 5));
-        chain.succeed("x", StakingChain.join("x"));
+        assertThat(chain.approve(chain.propose(StakingChain.setStake("a", half + 6)), "a")
+                        .getStatus())
+                .isEqualTo(GovernanceProto.Status.FAILED);
+        chain.approve(chain.propose(StakingChain.setStake("a", half + 5)), "a");
         chain.endEpoch();
-        assertThat(chain.set().total().units()).isEqualTo(VotingPower.LIMIT);
-    }
-
-    @Test
-    void aGrantToTheAddressOfASchemeThatTheChainLacksIsMalformed() {
-        GrantStake grant = new GrantStake(
-                Bytes.of(new byte[16]), PublicKey.of(new byte[1_952]).address(), new VotingPower(1));
-
-        assertThat(StakingChain.of(10).fail("a", grant)).isEqualTo("MALFORMED_OPERATION");
-    }
-
-    @Test
-    void aGrantIdOfAWrongLengthIsRefused() {
-        org.assertj.core.api.Assertions.assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> new GrantStake(Bytes.of(new byte[15]), StakingChain.account("x"), new VotingPower(1)));
+        assertThat(chain.set().total().units()).isEqualTo(half + 5);
     }
 
     // ---- keys

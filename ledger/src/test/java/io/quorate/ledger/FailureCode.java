@@ -54,7 +54,7 @@ enum FailureCode {
     VALUE_MISMATCH,
     /** The sender has no stake, or is not a validator. */
     NOT_A_VALIDATOR,
-    /** The sender, or the account of a grant, is jailed for good. */
+    /** The sender is jailed for good. */
     JAILED_FOR_GOOD,
     /** The sender is jailed and has to unjail first. */
     JAILED,
@@ -74,14 +74,12 @@ enum FailureCode {
     INVALID_KEY,
     /** A signature by a consensus key is invalid. */
     INVALID_PROOF,
-    /** The id belongs to a grant to another account or of another amount. */
-    GRANT_MISMATCH,
-    /** The grant was already executed. */
-    ALREADY_GRANTED,
-    /** The sender has already signed the grant. */
-    ALREADY_SIGNED,
-    /** The total stake would exceed its limit. */
-    STAKE_LIMIT,
+    /** An owner request names no member. */
+    UNKNOWN_MEMBER,
+    /** The proposal was executed, or has failed. */
+    PROPOSAL_CLOSED,
+    /** The member has already approved the proposal. */
+    ALREADY_APPROVED,
     /** The evidence is of an epoch that has not begun. */
     FUTURE_EVIDENCE,
     /** The evidence is older than the evidence window. */

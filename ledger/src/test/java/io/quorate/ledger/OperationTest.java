@@ -70,7 +70,6 @@ class OperationTest {
                 new Leave(),
                 new Unjail(),
                 StakingChain.rotation("x", StakingChain.votes("x"), StakingChain.votes("y")),
-                StakingChain.grant(3, "x", 1L << 60),
                 new SubmitEvidence(StakingChain.of(1, 1).equivocation("b", new Epoch(1), 4)),
                 new OpenDecision("topic", DecisionRules.ofFirst(1000)),
                 new OpenDecision("t", LISTED),
@@ -257,7 +256,6 @@ class OperationTest {
         for (Result result : List.of(
                 new StakingResult.Queued(0),
                 new StakingResult.Rotating(LedgerTestChain.ANNA),
-                new StakingResult.Granted(new VotingPower(1), new VotingPower(2), false),
                 new QuorumResult.Registered("i", LedgerTestChain.ANNA, true),
                 new QuorumResult.Voted("t", 1, 2, Decision.Status.OPEN, Optional.empty()),
                 new QuorumResult.Voted("t", 2, 1L << 62, Decision.Status.DECIDED, Optional.of("v")),

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Leave;
 import io.quorate.chain.staking.StakingOperation.Unjail;
@@ -14,7 +15,7 @@ final class RandomStaking {
 
     private final Random random;
     private final StakingChain chain;
-    private int grants;
+
     private int keys;
 
     RandomStaking(Random random) {
@@ -50,10 +51,9 @@ final class RandomStaking {
                         StakingChain.rotation(
                                 name, StakingChain.votes(name), StakingChain.votes(name + " key " + keys++)));
             case 5 -> {
-                grants++;
-                int amount = 1 + random.nextInt(30);
+                GovernanceProto.Proposal proposal = chain.propose(StakingChain.setStake(name, 1 + random.nextInt(60)));
                 for (String signer : NAMES) {
-                    chain.apply(signer, StakingChain.grant(grants % 100, name, amount));
+                    chain.apply(signer, chain.approval(signer, proposal));
                 }
             }
             default -> accuse();

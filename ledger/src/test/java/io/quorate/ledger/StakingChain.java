@@ -2,13 +2,18 @@ package io.quorate.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.GovernanceProto;
+import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.KeyProofs;
-import io.quorate.chain.staking.StakingOperation.GrantStake;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
 import io.quorate.chain.staking.ValidatorAccount;
@@ -33,7 +38,6 @@ import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
@@ -51,6 +55,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import io.quorate.protocol.types.VotingPower;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,10 +176,50 @@ final class StakingChain {
         return new RotateKey(next.publicKey(), old.sign(statement), next.sign(statement));
     }
 
-    static GrantStake grant(int id, String name, long amount) {
-        byte[] bytes = new byte[16];
-        bytes[15] = (byte) id;
-        return new GrantStake(Bytes.of(bytes), account(name), new VotingPower(amount));
+    /** A proposal that expires in a week. Each call gives another. */
+    GovernanceProto.Proposal propose(GovernanceProto.Action... actions) {
+        return GovernanceProto.Proposal.newBuilder()
+                .addAllActions(List.of(actions))
+                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES)
+                        .putLong(salt++)
+                        .array()))
+                .setExpiry(time.plus(Proposals.DEFAULT_LIFETIME).millis())
+                .build();
+    }
+
+    static GovernanceProto.Action setStake(String name, long stake) {
+        GovernanceProto.Action.Builder action = GovernanceProto.Action.newBuilder();
+        action.getSetStakeBuilder().setMember(name).setStake(stake);
+        return action.build();
+    }
+
+    /** The next request of a member of the first set, whose account key is its owner key. */
+    Operation approval(String name, GovernanceProto.Proposal proposal) {
+        long sequence = new Members(state())
+                        .find(name)
+                        .map(MembersProto.Member::getSequence)
+                        .orElse(0L)
+                + 1;
+        return approval(name, proposal, sequence);
+    }
+
+    Operation approval(String name, GovernanceProto.Proposal proposal, long sequence) {
+        List<GovernanceProto.OwnerAction> approve = List.of(
+                GovernanceProto.OwnerAction.newBuilder().setApprove(proposal).build());
+        return OwnerRequests.operation(OwnerRequests.sign(
+                OwnerRequests.of(CHAIN, name, sequence, time.plus(Duration.ofDays(1)), approve),
+                signer(name + " account")));
+    }
+
+    /** Lets these members approve a proposal in turn, and returns the last tally. */
+    GovernanceProto.Tally approve(GovernanceProto.Proposal proposal, String... names) {
+        GovernanceProto.Tally tally = GovernanceProto.Tally.getDefaultInstance();
+        for (String name : names) {
+            tally = ((GovernanceProto.Result)
+                            succeed(name, approval(name, proposal)).message())
+                    .getTally();
+        }
+        return tally;
     }
 
     /** Evidence of two finalize votes by a validator in one view. */

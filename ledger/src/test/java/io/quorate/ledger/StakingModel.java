@@ -43,14 +43,14 @@ final class StakingModel {
 
     private record Penalty(String name, Fault fault, int epoch, long view, long cost) {}
 
-    private record Grant(String name, long amount, Set<String> signers) {}
+    private record Proposal(String name, long stake) {}
 
     /** Total stake that each account has ever received. */
     private final Map<String, Long> given = new HashMap<>();
 
     private final List<Penalty> penalties = new ArrayList<>();
-    private final Map<Integer, Grant> grants = new HashMap<>();
-    private final Set<Integer> executed = new HashSet<>();
+    private final Map<Proposal, Set<String>> approvals = new HashMap<>();
+    private final Set<Proposal> closed = new HashSet<>();
     /** The current keys of validators, the keys that will replace them, and the owner of every key ever used. */
     private final Map<String, String> keys = new HashMap<>();
 
@@ -204,31 +204,35 @@ final class StakingModel {
                 });
     }
 
-    Optional<FailureCode> grant(String signer, int id, String name, long amount) {
-        Grant grant = grants.getOrDefault(id, new Grant(name, amount, new HashSet<>()));
-        long all = given.keySet().stream().mapToLong(this::stake).sum();
+    Optional<FailureCode> approveStake(String signer, String name, long stake) {
+        Proposal proposal = new Proposal(name, stake);
+        Set<String> before = approvals.getOrDefault(proposal, Set.of());
+        Set<String> after = new HashSet<>(before);
+        after.add(signer);
+        long approved = power(set().stream()
+                .filter(member -> after.contains(member.name))
+                .filter(member -> set().size() == 1 || !(isJailed(member.name) || isBanned(member.name)))
+                .toList());
+        boolean quorum = 3 * approved >= 2 * power(set());
         return new Reasons()
-                .add(FailureCode.NOT_A_VALIDATOR, !isIn(signer))
-                .add(FailureCode.JAILED_FOR_GOOD, isBanned(name))
-                .add(FailureCode.GRANT_MISMATCH, !grant.name.equals(name) || grant.amount != amount)
-                .add(FailureCode.ALREADY_GRANTED, executed.contains(id))
-                .add(FailureCode.ALREADY_SIGNED, grant.signers.contains(signer))
-                .add(FailureCode.STAKE_LIMIT, all + amount > 1L << 61)
+                .add(FailureCode.UNKNOWN_MEMBER, !isMember(signer))
+                .add(FailureCode.PROPOSAL_CLOSED, closed.contains(proposal))
+                .add(FailureCode.ALREADY_APPROVED, before.contains(signer) && !quorum)
                 .orElse(() -> {
-                    grants.put(id, grant);
-                    grant.signers.add(signer);
-                    long signed = power(set().stream()
-                            .filter(member -> grant.signers.contains(member.name))
-                            .toList());
-                    if (3 * signed >= 2 * power(set())) {
-                        executed.add(id);
-                        given.merge(name, amount, Long::sum);
-                        Waiting raise = new Waiting(name, Wish.POWER);
-                        if (isIn(name) && !jailings.containsKey(name) && !queue.contains(raise)) {
-                            queue.add(raise);
+                    approvals.put(proposal, after);
+                    if (quorum && closed.add(proposal) && isMember(name) && !isBanned(name) && stake < 1L << 61) {
+                        given.merge(name, stake - stake(name), Long::sum);
+                        Waiting change = new Waiting(name, Wish.POWER);
+                        if (isIn(name) && !jailings.containsKey(name) && !queue.contains(change)) {
+                            queue.add(change);
                         }
                     }
                 });
+    }
+
+    /** The validators of genesis are members. All others are guests. */
+    private boolean isMember(String name) {
+        return set(1).stream().anyMatch(member -> member.name.equals(name));
     }
 
     /**

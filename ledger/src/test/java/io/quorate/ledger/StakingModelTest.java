@@ -3,6 +3,7 @@ package io.quorate.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.Leave;
@@ -68,6 +69,8 @@ class StakingModelTest {
         private final StakingChain chain;
         private final StakingModel model;
         private final List<String> story = new ArrayList<>();
+        private final Map<String, GovernanceProto.Proposal> proposals = new TreeMap<>();
+        private final Map<String, Long> sequences = new TreeMap<>();
         private int keys;
 
         Run(long seed) {
@@ -151,11 +154,18 @@ class StakingModelTest {
                 case 4 -> rotate(name, transactions);
                 case 5, 6 -> {
                     int id = random.nextInt(6);
-                    String to = id < 4 ? NAMES.get(id + 2) : name;
-                    long amount = random.nextInt(12) == 0 ? 1L << 61 : 10 + id;
-                    String signer = any(NAMES);
-                    add(transactions, signer, "grants " + to, StakingChain.grant(id, to, amount));
-                    yield model.grant(signer, id, to, amount);
+                    String to = id < 4 ? NAMES.get(id) : name;
+                    long amount = random.nextInt(12) == 0 ? 1L << 61 : 1 + 3L * id;
+                    String signer = NAMES.get(random.nextInt(5));
+                    GovernanceProto.Proposal proposal = proposals.computeIfAbsent(
+                            to + " " + amount, key -> chain.propose(StakingChain.setStake(to, amount)));
+                    long sequence = sequences.merge(signer, 1L, Long::sum);
+                    add(
+                            transactions,
+                            signer,
+                            "approves " + amount + " for " + to,
+                            chain.approval(signer, proposal, sequence));
+                    yield model.approveStake(signer, to, amount);
                 }
                 default -> accuse(transactions);
             };

@@ -44,7 +44,7 @@ class StateEncodingTest {
         StakingChain chain = StakingChain.of(StakingChain.allotting(100, "x"), 100, 100, 100, 100);
         chain.endEpoch();
         chain.succeed("x", StakingChain.join("x"));
-        chain.succeed("a", StakingChain.grant(1, "y", 5));
+        chain.approve(chain.propose(StakingChain.setStake("b", 5)), "a");
         chain.succeed("a", new SubmitEvidence(chain.equivocation("b", chain.epoch(), 3)));
         chain.succeed("a", new SubmitEvidence(chain.collusion(chain.epoch(), 4, "b", "c", "d")));
 

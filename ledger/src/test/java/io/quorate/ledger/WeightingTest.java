@@ -218,9 +218,7 @@ class WeightingTest {
     void theEffectiveWeightIsConstantWithinAnEpoch() {
         StakingChain chain = StakingChain.of(1_000, 1_000, 1_000, 1_000);
         chain.succeed("a", new RegisterInstance("ia"));
-        for (String name : List.of("a", "b", "c")) {
-            chain.succeed(name, StakingChain.grant(1, "a", 500));
-        }
+        chain.approve(chain.propose(StakingChain.setStake("a", 1_500)), "a", "b", "c");
         chain.succeed("a", new OpenDecision("stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "ia")));
         chain.succeed("a", new OpenDecision("now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia")));
         chain.succeed("a", StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("a2")));

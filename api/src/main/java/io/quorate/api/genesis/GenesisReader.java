@@ -21,6 +21,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.codec.Limits;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -104,7 +105,8 @@ final class GenesisReader {
                                 "modules",
                                 entries,
                                 (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
-                        .orElse(Ledger.SPECS));
+                        .orElse(Ledger.SPECS),
+                Access.OPEN);
         if (totalStake > VotingPower.LIMIT) {
             problems.add("the total stake exceeds 2^61");
         }

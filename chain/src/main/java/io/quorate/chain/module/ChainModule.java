@@ -55,11 +55,18 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     ModuleSchema<S, C, R, Q> schema();
 
     /**
-     * Checks the settings and writes the first entries, at genesis.
+     * Checks the settings and writes the first entries, at genesis or when an upgrade adds the module. When a
+     * proposal replaces the settings, it runs on an empty store that is discarded, only to check them.
      *
      * @throws IllegalArgumentException if the settings are invalid; the operator sees the message
      */
     default void initialize(Store store, S settings) {}
+
+    /**
+     * Converts the entries of an earlier version, in the first block after an upgrade. All modules of the upgrade share
+     * the work limit of one block. An exception or an exhausted limit cancels the whole upgrade.
+     */
+    default void migrate(Store store, int fromVersion) {}
 
     /**
      * Checks a call without state. It runs when a node admits a transaction, and again before {@link #execute}, which
@@ -82,7 +89,8 @@ public interface ChainModule<S extends Message, C extends Message, R extends Mes
     default void admit(StateReader state, BlockTime time, List<C> calls) {}
 
     /**
-     * Executes a call. Anybody may have sent it: authorize it by {@link CallContext#sender}.
+     * Executes a call. Any operator or instance key of any member may have sent it: authorize it by {@link
+     * CallContext#member} or {@link CallContext#mayWrite}.
      *
      * @return the result, which the block commits to; those of one transaction have at most 1,000,000 bytes in total
      * @throws RejectedException to fail the transaction, and undo its writes and events

@@ -52,8 +52,17 @@ public record Failure(String code, int variant, List<Object> details) {
      * @throws IllegalArgumentException if the details are malformed
      */
     public static Failure of(TransactionResult.Failed failed) {
-        ChainProto.FailureDetails encoded = Encoding.decodeStrictly(
-                ChainProto.FailureDetails.getDefaultInstance(), ByteString.copyFrom(failed.details()));
+        return decode(failed.code(), ByteString.copyFrom(failed.details()));
+    }
+
+    /**
+     * Decodes a failure from its code and what {@link #encodeDetails} wrote.
+     *
+     * @throws IllegalArgumentException if the details are malformed
+     */
+    public static Failure decode(String code, ByteString bytes) {
+        ChainProto.FailureDetails encoded =
+                Encoding.decodeStrictly(ChainProto.FailureDetails.getDefaultInstance(), bytes);
         List<Object> details = encoded.getDetailsList().stream()
                 .<Object>map(detail -> switch (detail.getValueCase()) {
                     case NUMBER -> detail.getNumber();
@@ -62,7 +71,7 @@ public record Failure(String code, int variant, List<Object> details) {
                     case VALUE_NOT_SET -> throw new IllegalArgumentException("a detail of a failure has no value");
                 })
                 .toList();
-        return new Failure(failed.code(), encoded.getVariant(), details);
+        return new Failure(code, encoded.getVariant(), details);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.quorate.chain.module;
 
 import com.google.protobuf.Message;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -15,11 +17,20 @@ public interface ReadContext extends StateReader {
 
     ChainId chain();
 
+    /** Whether the chain has guests beside its members. */
+    Access access();
+
+    /** The account that holds a member's stake, also after its expulsion; empty if there is no such member. */
+    Optional<PublicKey> memberAccount(String member);
+
+    /** The address of the key of a member's instance, by its full name; empty if it has none, or a revoked one. */
+    Optional<PublicKey> instanceKey(String instance);
+
     /** The chain whose state this one inherited by {@code quorate restart}, if any. */
     Optional<ChainId> previousChain();
 
     /**
-     * The module's settings from genesis. Costs no work.
+     * The module's settings: those of genesis, unless a proposal has replaced them. Costs no work.
      *
      * @throws ClassCastException if the schema has another type
      */

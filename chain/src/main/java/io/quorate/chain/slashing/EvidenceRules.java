@@ -1,6 +1,7 @@
 package io.quorate.chain.slashing;
 
 import com.google.protobuf.Empty;
+import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.StakingProto;
@@ -21,6 +22,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Misbehaviour;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
@@ -105,14 +107,18 @@ public final class EvidenceRules {
         // Certificates with more signers than the set has members are rejected unchecked.
         int votes = Math.min(evidence.votes().size(), 2 * set.size());
         context.chargeSignatures(votes + (evidence instanceof Evidence.InvalidTransaction ? 1 : 0));
+        // Lowering a limit must not make an earlier proposer guilty, nor raising a penalty an earlier fault costlier.
+        Parameters parameters = new Configuration(context.rules().genesis(), context.state())
+                .parametersOf(evidence.round().epoch());
         Verdict<Evidence> verdict = context.rules()
                 .verifier()
+                .withLimits(parameters.limits())
                 .evidence(evidence, EpochSets.of(evidence.round().epoch(), set));
         if (verdict instanceof Verdict.Rejected<Evidence>) {
             throw SlashingFailures.INVALID_EVIDENCE.reject();
         }
         return new Punishment(context, evidence, Sha256.hash(StoredForms.encode(evidence)), set, new ArrayList<>())
-                .run();
+                .run(parameters);
     }
 
     private static ValidatorAccount account(ReadableState state, ValidatorSet set, ValidatorIndex validator) {
@@ -122,19 +128,18 @@ public final class EvidenceRules {
     /** Applies the penalties for one piece of evidence. */
     private record Punishment(
             StakingContext context, Evidence evidence, Hash hash, ValidatorSet set, List<Slash> slashes) {
-        Result run() {
-            Staking staking = context.rules().staking();
+        Result run(Parameters parameters) {
             Epoch epoch = evidence.round().epoch();
             List<ValidatorIndex> accused = evidence.accused();
             ValidatorIndex first = accused.get(0);
             switch (evidence.misbehaviour()) {
                 case EQUIVOCATION -> {
                     SlashRecords.addEquivocators(context.state(), epoch, accused);
-                    slash(first, Reason.EQUIVOCATION, share(first, staking.equivocationPenalty()));
+                    slash(first, Reason.EQUIVOCATION, share(first, parameters.equivocationPenalty()));
                 }
                 case INVALID_PROPOSAL -> {
                     SlashRecords.punish(context.state(), evidence.round(), first);
-                    slash(first, Reason.INVALID_PROPOSAL, share(first, staking.invalidProposalPenalty()));
+                    slash(first, Reason.INVALID_PROPOSAL, share(first, parameters.invalidProposalPenalty()));
                 }
                 case COLLUSION -> {
                     // validators.md, Faults: all of the stake, whatever was punished before

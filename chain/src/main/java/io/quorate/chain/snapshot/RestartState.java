@@ -50,7 +50,7 @@ public final class RestartState {
             // Without these, the new chain would prove the absence of a transaction whose effect it has.
             case EXECUTED, WINDOW, WINDOW_BOUNDS -> true;
             // With its old stake, a validator that was left out could join again unasked.
-            case ACTIVATION, ACTIVATION_BOUNDS, CONSENSUS_KEY, GRANT, STAKE_TOTALS, VALIDATOR -> false;
+            case ACTIVATION, ACTIVATION_BOUNDS, CONSENSUS_KEY, STAKE_TOTALS, VALIDATOR -> false;
             // These name epochs, and the new chain counts its own.
             case COLLUDERS, EPOCH, EPOCH_BOUNDS, EQUIVOCATORS, MEMBERS, PRODUCTION, PUNISHED, SLASH -> false;
             // These are derived.

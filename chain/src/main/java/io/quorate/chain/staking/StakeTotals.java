@@ -45,11 +45,6 @@ public record StakeTotals(VotingPower stake, long accounts) {
         new StakeTotals(new VotingPower(Math.addExact(now.stake.units(), difference)), now.accounts).store(overlay);
     }
 
-    /** Whether this much more stake stays within the limit. */
-    public boolean hasRoomFor(VotingPower more) {
-        return more.units() <= VotingPower.LIMIT - stake.units();
-    }
-
     /** The account with this number in the order of creation, from 0. */
     public static Optional<ValidatorAccount> accountAt(ReadableState state, long number) {
         return state.get(orderKey(number)).map(key -> ValidatorAccount.get(state, PublicKey.of(key)));

@@ -8,18 +8,18 @@ import java.util.List;
 public final class StakingFailures {
     private static final List<FailureReason> ALL = new ArrayList<>();
 
+    public static final FailureReason WRONG_ROLE = reason("WRONG_ROLE", 0, "only the member's {} key may send this");
     public static final FailureReason UNJAIL_TOO_EARLY =
             reason("TOO_EARLY", 3, "the sender was jailed in this epoch: wait for the next one");
     public static final FailureReason NO_STAKE_ACCOUNT =
             reason("NOT_A_VALIDATOR", 0, "the sender's account has no stake");
     public static final FailureReason VALIDATOR_LEFT = reason("NOT_A_VALIDATOR", 1, "the sender has left");
     public static final FailureReason NOT_A_VALIDATOR = reason("NOT_A_VALIDATOR", 2, "the sender is not a validator");
-    public static final FailureReason NOT_IN_VALIDATOR_SET =
-            reason("NOT_A_VALIDATOR", 3, "only validators of the current set grant stake");
+
     public static final FailureReason SENDER_JAILED_FOR_GOOD =
             reason("JAILED_FOR_GOOD", 0, "the sender equivocated and is jailed for good");
-    public static final FailureReason GRANTEE_JAILED_FOR_GOOD =
-            reason("JAILED_FOR_GOOD", 1, "the account is jailed for good");
+    public static final FailureReason MEMBER_JAILED_FOR_GOOD =
+            reason("JAILED_FOR_GOOD", 1, "the validator of member {} is jailed for good");
     public static final FailureReason JAILED = reason("JAILED", 0, "the sender is jailed: send Unjail first");
     public static final FailureReason ACTIVATION_PENDING =
             reason("CHANGE_PENDING", 0, "the sender has a change in the activation queue until the epoch ends");
@@ -28,6 +28,8 @@ public final class StakingFailures {
     public static final FailureReason ALREADY_A_VALIDATOR =
             reason("ALREADY_A_VALIDATOR", 0, "the sender is a validator");
     public static final FailureReason NOT_JAILED = reason("NOT_JAILED", 0, "the sender is not jailed");
+    public static final FailureReason RETURN_NEEDS_PROPOSAL =
+            reason("MEMBER_LEFT", 0, "the member has left: it may return once a proposal has set its stake");
     public static final FailureReason NO_STAKE = reason("NO_STAKE", 0, "the sender has no stake left");
     public static final FailureReason LINE_FULL =
             reason("LINE_FULL", 0, "the activation queue is full with {} entries: retry in the next epoch");
@@ -43,11 +45,9 @@ public final class StakingFailures {
             reason("INVALID_PROOF", 0, "the consensus key's proof of possession is invalid");
     public static final FailureReason INVALID_ROTATION_PROOF =
             reason("INVALID_PROOF", 1, "the old key and the new one did not both sign the rotation");
-    public static final FailureReason GRANT_MISMATCH =
-            reason("GRANT_MISMATCH", 0, "the grant of this id is of {} to {}");
-    public static final FailureReason ALREADY_GRANTED = reason("ALREADY_GRANTED", 0, "the grant is executed");
-    public static final FailureReason ALREADY_SIGNED = reason("ALREADY_SIGNED", 0, "the sender has signed the grant");
-    public static final FailureReason STAKE_LIMIT = reason("STAKE_LIMIT", 0, "the total stake would exceed 2^61");
+    public static final FailureReason LAST_VALIDATOR = reason("LAST_VALIDATOR", 0, "member {} has the last validator");
+    public static final FailureReason STAKE_LIMIT =
+            reason("STAKE_LIMIT", 0, "the total stake and the power of the set together would exceed 2^61");
 
     private StakingFailures() {}
 
@@ -57,7 +57,7 @@ public final class StakingFailures {
         return reason;
     }
 
-    static FailureReason[] all() {
-        return ALL.toArray(FailureReason[]::new);
+    public static List<FailureReason> all() {
+        return List.copyOf(ALL);
     }
 }

@@ -7,8 +7,6 @@ import io.quorate.chain.module.Operation;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.protocol.types.VotingPower;
 
 /**
  * The calls of the module "staking" as records. The constructors check the format, and throw {@link
@@ -20,7 +18,7 @@ public sealed interface StakingOperation extends Operation {
     /**
      * Asks to join the validator set, with the stake of the sender's account.
      *
-     * @param name display name of the validator
+     * @param name display name of the validator; ignored on a chain of members, where it is the member's
      * @param consensusKey the key that signs its votes; a key belongs to one validator for ever
      * @param proof signature of {@link KeyProofs#join} by the consensus key
      */
@@ -45,28 +43,6 @@ public sealed interface StakingOperation extends Operation {
      */
     record RotateKey(PublicKey newKey, Signature byOld, Signature byNew) implements StakingOperation {}
 
-    /**
-     * Signs a grant of stake to an account. The grant is executed once a quorum of the current set has signed it.
-     *
-     * @param id 16 bytes that identify the grant
-     * @param account the account that gets the stake
-     * @param amount the additional stake, at least 1
-     */
-    record GrantStake(Bytes id, PublicKey account, VotingPower amount) implements StakingOperation {
-        public GrantStake {
-            if (id.length() != Grant.ID_BYTES) {
-                throw new IllegalArgumentException(
-                        "the id of a grant has " + Grant.ID_BYTES + " bytes, not " + id.length());
-            }
-            if (account.length() != StakingRules.ACCOUNT_BYTES && account.length() != PublicKey.ADDRESS_BYTES) {
-                throw new IllegalArgumentException(StakingRules.NO_ACCOUNT);
-            }
-            if (amount.units() < 1) {
-                throw new IllegalArgumentException("the amount of a grant must be at least 1");
-            }
-        }
-    }
-
     @Override
     default String module() {
         return MODULE;
@@ -85,11 +61,7 @@ public sealed interface StakingOperation extends Operation {
                     .setNewKey(ByteString.copyFrom(rotate.newKey().toBytes()))
                     .setOldKeySignature(ByteString.copyFrom(rotate.byOld().toBytes()))
                     .setNewKeySignature(ByteString.copyFrom(rotate.byNew().toBytes()));
-        } else if (this instanceof GrantStake grant) {
-            call.getGrantStakeBuilder()
-                    .setId(ByteString.copyFrom(grant.id().toBytes()))
-                    .setAccount(ByteString.copyFrom(grant.account().toBytes()))
-                    .setAmount(grant.amount().units());
+
         } else if (this instanceof Leave) {
             call.setLeave(StakingProto.Leave.getDefaultInstance());
         } else {
@@ -107,7 +79,7 @@ public sealed interface StakingOperation extends Operation {
         StakingProto.Call call = Encoding.decodeStrictly(StakingProto.Call.getDefaultInstance(), encoded);
         StakingProto.Join join = call.getJoin();
         StakingProto.RotateKey rotate = call.getRotateKey();
-        StakingProto.GrantStake grant = call.getGrantStake();
+
         return switch (call.getKindCase()) {
             case JOIN ->
                 new Join(
@@ -121,11 +93,7 @@ public sealed interface StakingOperation extends Operation {
                         PublicKey.of(rotate.getNewKey().toByteArray()),
                         Signature.of(rotate.getOldKeySignature().toByteArray()),
                         Signature.of(rotate.getNewKeySignature().toByteArray()));
-            case GRANT_STAKE ->
-                new GrantStake(
-                        Bytes.of(grant.getId().toByteArray()),
-                        PublicKey.of(grant.getAccount().toByteArray()),
-                        new VotingPower(grant.getAmount()));
+
             case KIND_NOT_SET -> throw new IllegalArgumentException("the call is empty");
         };
     }

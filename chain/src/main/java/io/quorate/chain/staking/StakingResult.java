@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.VotingPower;
 
 /** The results of the module "staking" as records. */
 public sealed interface StakingResult extends Result {
@@ -19,15 +18,6 @@ public sealed interface StakingResult extends Result {
     /** The key replaces the old one in the next validator set. */
     record Rotating(PublicKey newKey) implements StakingResult {}
 
-    /**
-     * The grant was signed.
-     *
-     * @param signed power of the validators that have signed it, including this one
-     * @param quorum the power that is needed for a quorum
-     * @param executed whether this signature completed the quorum, so that the stake was granted
-     */
-    record Granted(VotingPower signed, VotingPower quorum, boolean executed) implements StakingResult {}
-
     @Override
     default String module() {
         return StakingOperation.MODULE;
@@ -40,11 +30,6 @@ public sealed interface StakingResult extends Result {
             result.setQueuePosition(queued.position());
         } else if (this instanceof Rotating rotating) {
             result.setNextKey(ByteString.copyFrom(rotating.newKey().toBytes()));
-        } else if (this instanceof Granted granted) {
-            result.getGrantedBuilder()
-                    .setSignedPower(granted.signed().units())
-                    .setQuorum(granted.quorum().units())
-                    .setExecuted(granted.executed());
         }
         return result.build();
     }
@@ -56,15 +41,11 @@ public sealed interface StakingResult extends Result {
      */
     static StakingResult decode(byte[] encoded) {
         StakingProto.Result result = Result.decode(StakingProto.Result.getDefaultInstance(), encoded);
-        StakingProto.Granted granted = result.getGranted();
+
         return switch (result.getKindCase()) {
             case QUEUE_POSITION -> new Queued(result.getQueuePosition());
             case NEXT_KEY -> new Rotating(PublicKey.of(result.getNextKey().toByteArray()));
-            case GRANTED ->
-                new Granted(
-                        new VotingPower(granted.getSignedPower()),
-                        new VotingPower(granted.getQuorum()),
-                        granted.getExecuted());
+
             case KIND_NOT_SET -> throw new IllegalArgumentException("the result is empty");
         };
     }

@@ -1,10 +1,15 @@
 package io.quorate.chain.staking;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import io.quorate.chain.members.MemberRegistry;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.proto.StakingProto;
 import io.quorate.chain.staking.StakingOperation.Join;
 import io.quorate.chain.staking.StakingOperation.RotateKey;
@@ -12,6 +17,7 @@ import io.quorate.chain.staking.ValidatorAccount.Keys;
 import io.quorate.chain.state.Overlay;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Staking;
@@ -22,10 +28,6 @@ import java.util.Optional;
  * ends. See validators.md, Change. Checks are in the order of {@link StakingFailures}.
  */
 public final class StakingRules {
-    /** Length of an account's key, in bytes. */
-    static final int ACCOUNT_BYTES = 32;
-
-    static final String NO_ACCOUNT = "an account is a key of " + ACCOUNT_BYTES + " bytes, or an address";
 
     private StakingRules() {}
 
@@ -37,13 +39,15 @@ public final class StakingRules {
                         StakingProto.Call.getDefaultInstance(),
                         StakingProto.Result.getDefaultInstance(),
                         Empty.getDefaultInstance())
-                .withFailures(StakingFailures.all());
+                .withFailures(StakingFailures.all().toArray(FailureReason[]::new));
     }
 
-    /** The stake and the validators of genesis. */
+    /** The members, the stake and the validators of genesis. */
     public static Overlay firstEntries(Genesis genesis) {
         Overlay overlay = new Overlay(key -> Optional.empty());
+        MemberRegistry registry = new MemberRegistry(overlay, event -> {});
         for (Genesis.Member member : genesis.members()) {
+            registry.found(member);
             ConsensusKeys.bind(overlay, member.consensusKey(), member.accountKey());
             StakeTotals.open(
                     overlay,
@@ -60,21 +64,6 @@ public final class StakingRules {
     }
 
     /**
-     * Decodes a call.
-     *
-     * @throws IllegalArgumentException if it is malformed, or has an address of a scheme that the chain lacks
-     */
-    public static StakingOperation decode(ChainRules rules, ByteString call) {
-        StakingOperation operation = StakingOperation.decode(call);
-        if (operation instanceof StakingOperation.GrantStake grant
-                && grant.account().length() != ACCOUNT_BYTES
-                && !grant.account().isHashedAddressIn(rules.votes())) {
-            throw new IllegalArgumentException(NO_ACCOUNT);
-        }
-        return operation;
-    }
-
-    /**
      * Executes a call.
      *
      * @throws RejectedException with one of {@link StakingFailures}
@@ -84,14 +73,25 @@ public final class StakingRules {
             return join(context, join);
         } else if (operation instanceof RotateKey rotate) {
             return rotate(context, rotate);
-        } else if (operation instanceof StakingOperation.GrantStake grant) {
-            return GrantRules.grant(context, grant);
         }
-        return operation instanceof StakingOperation.Leave ? leave(context) : unjail(context);
+        return operation instanceof StakingOperation.Leave
+                ? leave(context, account(context, Role.OWNER))
+                : unjail(context);
+    }
+
+    /** The account that the sender acts for: its member's, or a guest's own. */
+    private static PublicKey account(StakingContext context, Role needed) {
+        if (!(context.sender() instanceof Sender.Active active)) {
+            return context.sender().address();
+        }
+        if (!active.has(needed)) {
+            throw StakingFailures.WRONG_ROLE.reject(Members.label(needed));
+        }
+        return Members.key(active.member().getAccount());
     }
 
     private static Result join(StakingContext context, Join join) {
-        ValidatorAccount account = ValidatorAccount.find(context.state(), context.sender())
+        ValidatorAccount account = ValidatorAccount.find(context.state(), account(context, Role.OPERATOR))
                 .orElseThrow(() -> StakingFailures.NO_STAKE_ACCOUNT.reject());
         switch (account.status()) {
             case JAILED_FOR_GOOD -> throw banned();
@@ -116,11 +116,15 @@ public final class StakingRules {
             throw StakingFailures.INVALID_JOIN_PROOF.reject();
         }
         ConsensusKeys.bind(context.state(), key, account.account());
-        return enqueue(context, account.named(join.name(), key), ValidatorStatus.JOINING);
+        // A member must not appear under another's name.
+        String name = governedMember(context, account)
+                .map(MembersProto.Member::getName)
+                .orElse(join.name());
+        return enqueue(context, account.named(name, key), ValidatorStatus.JOINING);
     }
 
-    private static Result leave(StakingContext context) {
-        ValidatorAccount account = validator(context);
+    static Result leave(StakingContext context, PublicKey key) {
+        ValidatorAccount account = validator(context, key);
         switch (account.status()) {
             case JAILED_FOR_GOOD -> throw banned();
             case JAILED -> throw jailed();
@@ -128,11 +132,12 @@ public final class StakingRules {
             case OUT -> throw StakingFailures.VALIDATOR_LEFT.reject();
             case ACTIVE -> {}
         }
+        governedMember(context, account).ifPresent(member -> context.registry().setLeft(member.getName(), true));
         return enqueue(context, account, ValidatorStatus.LEAVING);
     }
 
     private static Result unjail(StakingContext context) {
-        ValidatorAccount account = validator(context);
+        ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
         switch (account.status()) {
             case JAILED_FOR_GOOD -> throw banned();
             case JOINING, LEAVING, UNJAILING -> throw pending();
@@ -148,7 +153,7 @@ public final class StakingRules {
     }
 
     private static Result rotate(StakingContext context, RotateKey rotate) {
-        ValidatorAccount account = validator(context);
+        ValidatorAccount account = validator(context, account(context, Role.OPERATOR));
         if (account.status() == ValidatorStatus.JAILED_FOR_GOOD) {
             throw banned();
         }
@@ -175,9 +180,16 @@ public final class StakingRules {
         return new StakingResult.Rotating(key);
     }
 
-    /** The sender's account, which must be or have been a validator's. */
-    private static ValidatorAccount validator(StakingContext context) {
-        return ValidatorAccount.find(context.state(), context.sender())
+    /** The member of an account; empty on an open chain, where anybody with stake joins and leaves at will. */
+    private static Optional<MembersProto.Member> governedMember(StakingContext context, ValidatorAccount account) {
+        return context.rules().genesis().access() == Access.OPEN
+                ? Optional.empty()
+                : context.members().ofAccount(account.account());
+    }
+
+    /** An account that must be or have been a validator's. */
+    static ValidatorAccount validator(StakingContext context, PublicKey account) {
+        return ValidatorAccount.find(context.state(), account)
                 .filter(found -> found.keys().isPresent())
                 .orElseThrow(() -> StakingFailures.NOT_A_VALIDATOR.reject());
     }
@@ -189,6 +201,11 @@ public final class StakingRules {
     }
 
     private static void checkMayEnter(StakingContext context, ValidatorAccount account) {
+        if (governedMember(context, account)
+                .filter(MembersProto.Member::getLeft)
+                .isPresent()) {
+            throw StakingFailures.RETURN_NEEDS_PROPOSAL.reject();
+        }
         if (account.stake().units() < 1) {
             throw StakingFailures.NO_STAKE.reject();
         }

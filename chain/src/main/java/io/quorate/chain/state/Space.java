@@ -25,8 +25,7 @@ public enum Space {
     CONSENSUS_KEY('c'),
     /** The end of an epoch and a reference to its validators, by number. */
     EPOCH('e'),
-    /** Grants of stake, by id. */
-    GRANT('g'),
+
     /** Recently executed transactions, as Merkle roots of their ids. */
     EXECUTED('h'),
     /** Entries of the activation queue, by number. */

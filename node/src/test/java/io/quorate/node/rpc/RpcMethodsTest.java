@@ -16,7 +16,6 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -428,30 +427,6 @@ class RpcMethodsTest {
         assertThat(peers.at("/peers/0/faultPoints").intValue()).isEqualTo(60);
     }
 
-    /** validators.md, Change: two of three validators are a quorum. */
-    @Test
-    void aGrantShowsWhoHasSignedAndWhoHasNot() {
-        PublicKey dave = DevelopmentKeys.DAVE.account().publicKey();
-        Operation grant = new StakingOperation.GrantStake(Bytes.of(new byte[16]), dave, new VotingPower(5));
-        String id = "['" + "00".repeat(16) + "']";
-        assertThat(rpc.error("consensus.grant", id).get("code").intValue()).isEqualTo(-32003);
-
-        rpc.result("tx.submit", "['" + hex(signedBy(DevelopmentKeys.ALICE, grant)) + "',60000]");
-        JsonNode proposed = rpc.result("consensus.grant", id);
-        assertThat(proposed.get("executed").booleanValue()).isFalse();
-        assertThat(proposed.get("signed").findValuesAsText("name")).containsExactly("alice");
-        assertThat(proposed.get("missing").findValuesAsText("name")).containsExactly("bob", "charlie");
-        assertThat(proposed.get("power").longValue())
-                .isLessThan(proposed.get("quorumPower").longValue());
-
-        rpc.result("tx.submit", "['" + hex(signedBy(DevelopmentKeys.BOB, grant)) + "',60000]");
-        assertThat(rpc.result("consensus.grant", id).get("executed").booleanValue())
-                .isTrue();
-        JsonNode others = rpc.result("consensus.validators", "[]").get("others");
-        assertThat(others.findValuesAsText("account")).containsExactly(dave.toHex());
-        assertThat(others.at("/0/stake").intValue()).isEqualTo(5);
-    }
-
     /** Bob's last vote was in another epoch, in which his index may have belonged to another validator. */
     @Test
     void onlyLastVotesOfTheCurrentEpochAreShown() {
@@ -730,9 +705,7 @@ class RpcMethodsTest {
         String voted = rpc.result("system.quorum.vote", "['a', 'd', 'v', 1]")
                 .get("txId")
                 .textValue();
-        Operation grant = new StakingOperation.GrantStake(
-                Bytes.of(new byte[16]), DevelopmentKeys.DAVE.account().publicKey(), new VotingPower(5));
-        rpc.result("tx.submit", "['" + hex(signedBy(DevelopmentKeys.ALICE, grant)) + "',60000]");
+
         List<List<String>> calls = List.of(
                 List.of("system.register", "['a']"),
                 List.of("system.register", "['b']"),
@@ -758,7 +731,6 @@ class RpcMethodsTest {
                 List.of("kv.prove", "['none']"),
                 List.of("consensus.state", "[]"),
                 List.of("consensus.validators", "[]"),
-                List.of("consensus.grant", "['" + "00".repeat(16) + "']"),
                 List.of("consensus.recent", "[]"),
                 List.of("consensus.evidence", "[]"),
                 List.of("consensus.quorum", "[]"),

@@ -62,6 +62,11 @@ public final class Verifier {
         return new Verifier(genesis.chain(), genesis.limits(), votes, transactions, VerifiedTransactions.NONE);
     }
 
+    /** The same for an epoch with other limits. */
+    public Verifier withLimits(BlockLimits other) {
+        return other.equals(limits) ? this : new Verifier(chain, other, votes, transactions, known);
+    }
+
     /** Checks a vote under the set of its epoch. */
     public Verdict<Vote> vote(Vote vote, EpochSets sets) {
         Optional<ValidatorSet> set = sets.get(vote.subject().round().epoch());

@@ -6,6 +6,7 @@ import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
 import io.quorate.protocol.types.ValidatorIndex;
@@ -41,7 +42,7 @@ public interface Application {
 
     /**
      * Whether a block of the given time on this state must not hold a transaction; returns the reason. This is so if
-     * the transaction has expired, expires too far in the future, or was executed already. {@code execute} returns
+     * the transaction has expired, expires too far in the future, was executed already, or {@link #refuseSender} refuses it. {@code execute} returns
      * {@link Outcome.Invalid} exactly if this refuses one of the transactions, an id occurs twice, more than {@link
      * #MAX_ACCUSATIONS} transactions hold evidence, or the work exceeds the application's limit.
      */
@@ -65,6 +66,32 @@ public interface Application {
      */
     default boolean isFutile(Transaction transaction, BlockTime now) {
         return false;
+    }
+
+    /**
+     * Whether the sender has no right to send a transaction on this state; returns the reason. This is cheap, needs no
+     * valid signature, and is as thread-safe as the state.
+     */
+    default Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        return Optional.empty();
+    }
+
+    /** Whose share of the mempool and of a block a transaction uses. As cheap as {@link #refuseSender}. */
+    default Share share(ReadableState state, Transaction transaction) {
+        return Share.GUEST;
+    }
+
+    /** The parameters for the epoch of the block that follows this state; empty for those of genesis. */
+    default Optional<Parameters> parameters(ReadableState state) {
+        return Optional.empty();
+    }
+
+    /**
+     * Why this node cannot execute the block that follows this state, as a line that says what to install. Neither
+     * {@link #execute} nor {@link #propose} may be called on such a state.
+     */
+    default Optional<String> unsupported(ReadableState state) {
+        return Optional.empty();
     }
 
     /** Encodes the operation that puts evidence on chain. */
@@ -93,6 +120,16 @@ public interface Application {
             ValidatorSet validators,
             ValidatorIndex proposer,
             boolean lastOfEpoch) {}
+
+    /**
+     * The share that a transaction counts against.
+     *
+     * @param member the name of the sender's member; empty for a guest
+     * @param lane whether it takes the member's reserved lane: an owner request, a revocation or evidence
+     */
+    record Share(String member, boolean lane) {
+        public static final Share GUEST = new Share("", false);
+    }
 
     /** Why a transaction is refused: a stable code, and a message for people. */
     record Refusal(String code, String message) {}

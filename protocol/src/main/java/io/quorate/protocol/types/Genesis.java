@@ -1,5 +1,6 @@
 package io.quorate.protocol.types;
 
+import com.google.protobuf.ByteString;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.PublicKey;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param staking stake of accounts that are not validators, and the penalties
  * @param restart the chain whose state this one begins with, if any
  * @param modules the modules that the chain runs, in the order of their upkeep
+ * @param access who may connect and write
  */
 public record Genesis(
         ChainId chain,
@@ -36,10 +38,23 @@ public record Genesis(
         List<Member> members,
         Staking staking,
         Optional<Restart> restart,
-        List<ModuleSpec> modules) {
-
-    /** A validator of genesis. The consensus key signs its votes, the account key its transactions. */
-    public record Member(String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake) {}
+        List<ModuleSpec> modules,
+        Access access) {
+    /**
+     * A founding member with its validator.
+     *
+     * @param consensusKey signs its votes
+     * @param accountKey the address of its first owner key
+     * @param file an encoded {@code quorate.members.MemberFile} with all its keys. Without one, as on development chains,
+     *     the account key is both owner key and operator key
+     */
+    public record Member(
+            String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake, Optional<ByteString> file) {
+        /** A founder without a member file. */
+        public Member(String name, PublicKey consensusKey, PublicKey accountKey, VotingPower stake) {
+            this(name, consensusKey, accountKey, stake, Optional.empty());
+        }
+    }
 
     /**
      * Where a restarted chain comes from.
@@ -56,7 +71,7 @@ public record Genesis(
         modules = List.copyOf(modules);
     }
 
-    /** A new chain with {@link Staking#DEFAULT} and without modules. */
+    /** A new open chain with {@link Staking#DEFAULT} and without modules. */
     public Genesis(
             ChainId chain,
             String name,
@@ -81,7 +96,8 @@ public record Genesis(
                 members,
                 Staking.DEFAULT,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Access.OPEN);
     }
 
     public Genesis withChain(ChainId id) {
@@ -98,7 +114,8 @@ public record Genesis(
                 members,
                 staking,
                 restart,
-                modules);
+                modules,
+                access);
     }
 
     /** The same with other rules of stake. It keeps the chain id. */
@@ -116,7 +133,8 @@ public record Genesis(
                 members,
                 other,
                 restart,
-                modules);
+                modules,
+                access);
     }
 
     /** The same with other modules. It keeps the chain id. */
@@ -134,7 +152,38 @@ public record Genesis(
                 members,
                 staking,
                 restart,
-                others);
+                others,
+                access);
+    }
+
+    /** The same with another kind of access. It keeps the chain id. */
+    public Genesis withAccess(Access other) {
+        return new Genesis(
+                chain,
+                name,
+                development,
+                time,
+                scheme,
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                members,
+                staking,
+                restart,
+                modules,
+                other);
+    }
+
+    /** The parameters of the first epoch. */
+    public Parameters parameters() {
+        return new Parameters(
+                delta,
+                blockInterval,
+                epochDuration,
+                limits,
+                staking.equivocationPenalty(),
+                staking.invalidProposalPenalty());
     }
 
     /**
@@ -161,7 +210,8 @@ public record Genesis(
                         staking.age(),
                         List.of()),
                 Optional.of(origin),
-                modules);
+                modules,
+                access);
     }
 
     /** The validator set of the first epoch, in which every member's leader weight is its stake. */

@@ -50,7 +50,6 @@ public final class Methods {
                 new ReceiptMethods(
                         node, reads, scanPermit, Math.max(1, config.calls().workers() - 1)),
                 new ConsensusMethods(node, names),
-                new GrantMethods(node, reads),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),
                 new QuorumMethods(node, names, clocks.wall()),

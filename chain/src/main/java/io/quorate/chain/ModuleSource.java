@@ -1,0 +1,21 @@
+package io.quorate.chain;
+
+import io.quorate.chain.module.ChainModule;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the code of the modules that genesis and upgrades name. Thread-safe. */
+public interface ModuleSource {
+    /** The code of exactly this version and jar; empty if this node lacks it. */
+    Optional<ChainModule<?, ?, ?, ?>> find(ModuleSpec spec);
+
+    /** A source that finds these modules by name and version, whatever jar the chain names. */
+    static ModuleSource of(List<? extends ChainModule<?, ?, ?, ?>> modules) {
+        List<ChainModule<?, ?, ?, ?>> all = List.copyOf(modules);
+        return spec -> all.stream()
+                .filter(module -> module.schema().name().equals(spec.name())
+                        && module.schema().version() == spec.version())
+                .findFirst();
+    }
+}

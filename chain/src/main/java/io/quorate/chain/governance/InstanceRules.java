@@ -1,0 +1,92 @@
+package io.quorate.chain.governance;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import io.quorate.chain.members.MemberFailures;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Names;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.proto.MembersProto.Member;
+import io.quorate.chain.proto.MembersProto.RegisterInstance;
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.staking.StakingContext;
+import io.quorate.crypto.signature.PublicKey;
+import java.util.function.Function;
+
+/** The calls of the chain's module "members": an operator key registers and revokes its member's instances. */
+public final class InstanceRules {
+    public static final int MAX_PREFIXES = 8;
+    public static final int MAX_PREFIX_BYTES = 64;
+
+    private InstanceRules() {}
+
+    /** The call that revokes the key of an instance, by its full name. */
+    public static Operation revoke(String instance) {
+        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
+        call.getRevokeInstanceBuilder().setName(instance);
+        return Operation.of(Members.MODULE, call.build());
+    }
+
+    /** Whether an encoded operation is a revocation. It may be malformed. */
+    public static boolean isRevocation(byte[] operation) {
+        try {
+            return Operation.isFor(Members.MODULE, operation)
+                    && parse(Operation.envelope(operation).getCall()).hasRevokeInstance();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static MembersProto.Call parse(ByteString encoded) {
+        return Encoding.decodeStrictly(MembersProto.Call.getDefaultInstance(), encoded);
+    }
+
+    /**
+     * Decodes a call, and returns what executes it.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Function<StakingContext, Result> decode(ByteString encoded) {
+        MembersProto.Call call = parse(encoded);
+        RegisterInstance register = call.getRegisterInstance();
+        String name = Names.requireFull(
+                "an instance",
+                call.hasRegisterInstance()
+                        ? register.getName()
+                        : call.getRevokeInstance().getName());
+        if (call.hasRegisterInstance()) {
+            var unused = Members.key(register.getKey());
+            Governance.require(
+                    register.getPrefixesCount() <= MAX_PREFIXES
+                            && register.getPrefixesList().stream()
+                                    .allMatch(prefix -> Encoding.utf8(prefix).length <= MAX_PREFIX_BYTES),
+                    "an instance has at most " + MAX_PREFIXES + " prefixes of " + MAX_PREFIX_BYTES + " bytes");
+        }
+        return context -> {
+            Member member = Governance.operatorsMember(context);
+            if (!context.sender().owns(name)) {
+                throw MemberFailures.FOREIGN_NAME.reject(name, member.getName());
+            }
+            if (call.hasRegisterInstance()) {
+                PublicKey key = Governance.requirePossession(
+                        context,
+                        register.getKey(),
+                        register.getProof(),
+                        member.getName(),
+                        Members.key(member.getOwner()),
+                        Role.INSTANCE);
+                context.registry().registerInstance(name, key, register.getPrefixesList());
+            } else {
+                Sender key = context.members()
+                        .instance(name)
+                        .orElseThrow(() -> MemberFailures.UNKNOWN_INSTANCE.reject(name));
+                context.registry().revokeKey(member.getName(), key.address());
+            }
+            return Result.of(Members.MODULE, Empty.getDefaultInstance());
+        };
+    }
+}

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.cli.keys.TokenCommand;
 import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.audit.VerifyCommand;
@@ -63,6 +64,7 @@ enum Command {
     VERIFY,
     VALIDATOR,
     KEY,
+    TOKEN,
     GENESIS,
     TESTNET,
     SNAPSHOT,
@@ -111,6 +113,7 @@ enum Command {
             case VERIFY -> new VerifyCommand(terminal);
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal).specification(subcommand);
+            case TOKEN -> new TokenCommand(terminal);
             case GENESIS -> new GenesisCommand(terminal);
             case TESTNET -> new TestnetCommand(terminal);
             case SNAPSHOT -> new SnapshotCommand(terminal);

@@ -161,7 +161,7 @@ final class FailoverCall {
             }
             failures.add(e);
         } catch (IOException e) {
-            boolean received = sent && !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
+            boolean received = sent && !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException || AccessException.isPermanent(e));
             if (received && !kind.isIdempotent()) {
                 throw e;
             }
@@ -260,6 +260,10 @@ final class FailoverCall {
             // reported below with the received text
         }
         String text = new String(body, StandardCharsets.UTF_8).strip();
+        Optional<AccessException> refused = AccessException.ofResponse(status, text);
+        if (refused.isPresent()) {
+            throw refused.get();
+        }
         throw new IOException("HTTP status " + status + (text.isEmpty() || text.length() > 200 ? "" : ": " + text));
     }
 }

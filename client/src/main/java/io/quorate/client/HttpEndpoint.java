@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import javax.net.ssl.SSLException;
+import java.nio.charset.StandardCharsets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -67,7 +69,7 @@ final class HttpEndpoint {
     });
 
     private final URI url;
-    private final Optional<String> token;
+    private final RpcConnection.Node node;
     private final int maxBytes;
     private final BlockingDeque<Idle> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
@@ -81,13 +83,10 @@ final class HttpEndpoint {
 
     private record Exchange(Response answer, boolean keepAlive) {}
 
-    /**
-     * @param token the token for {@code Authorization: Bearer}
-     * @param maxBytes maximum length of a response body
-     */
-    HttpEndpoint(URI url, Optional<String> token, int maxBytes) {
-        this.url = url;
-        this.token = token;
+    /** @param maxBytes maximum length of a response body */
+    HttpEndpoint(RpcConnection.Node node, int maxBytes) {
+        this.url = node.url();
+        this.node = node;
         this.maxBytes = maxBytes;
     }
 
@@ -163,8 +162,10 @@ final class HttpEndpoint {
             connect(connection);
         }
         ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
-        request.setAuthority(new URIAuthority(url.getHost(), url.getPort())); // without a user name
+        request.setAuthority(new URIAuthority(url.getHost(), url.getPort())); 
         request.setHeader("Content-Type", "application/json");
+        // Asked for after connecting: a node that has just restarted has written its new token by then.
+        Optional<String> token = node.token().get();
         token.ifPresent(bearer -> request.setHeader("Authorization", "Bearer " + bearer));
         request.setEntity(new ByteArrayEntity(json, null));
         HttpCoreContext context = HttpCoreContext.create();
@@ -177,7 +178,14 @@ final class HttpEndpoint {
             throw new IOException("the response exceeds " + maxBytes + " bytes");
         }
         return new Exchange(
-                new Response(response.getCode(), body), HTTP.keepAlive(request, response, connection.http(), context));
+                new Response(response.getCode(), redacted(response.getCode(), body, token)), HTTP.keepAlive(request, response, connection.http(), context));
+    }
+
+    /** An error page may repeat the request's headers, and its text ends up in messages. */
+    private static byte[] redacted(int status, byte[] body, Optional<String> token) {
+        return token.filter(secret -> status != 200 && !secret.isEmpty())
+                .map(secret -> new String(body, StandardCharsets.UTF_8).replace(secret, "[token]").getBytes(StandardCharsets.UTF_8))
+                .orElse(body);
     }
 
     private void connect(Connection connection) throws IOException {
@@ -196,12 +204,20 @@ final class HttpEndpoint {
     }
 
     private Socket startTls(Socket plain, int port) throws IOException {
-        SSLSocket socket = (SSLSocket)
-                ((SSLSocketFactory) SSLSocketFactory.getDefault()).createSocket(plain, url.getHost(), port, true);
+        SSLSocketFactory factory = node.authorities()
+                .map(authorities -> authorities.context().getSocketFactory())
+                .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        SSLSocket socket = (SSLSocket) factory.createSocket(plain, url.getHost(), port, true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
-        socket.startHandshake();
+        try {
+            socket.startHandshake();
+        } catch (SSLException e) {
+            throw AccessException.ofHandshake(e)
+                    .<IOException>map(access -> access)
+                    .orElseGet(() -> (IOException) new ConnectException("connection lost during the TLS handshake").initCause(e));
+        }
         return socket;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.receipt.ReceiptJson;
@@ -35,21 +36,37 @@ public final class RpcConnection {
     /**
      * A node to call.
      *
-     * @param url such as {@code http://127.0.0.1:9944}
-     * @param token the token for {@code Authorization: Bearer}, if the node requires one
+     * @param url such as {@code http://127.0.0.1:9944}; a user name, password or query is dropped
+     * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced
+     * @param authorities whom to trust for an https URL; empty for the platform's authorities
      */
-    public record Node(URI url, Optional<String> token) {
+    public record Node(URI url, Supplier<Optional<String>> token, Optional<Authorities> authorities) {
         /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
         public Node {
             url = uri(url.toString());
-            if (token.filter(text -> text.contains("\n") || text.contains("\r")).isPresent()) {
+            if (token.get().filter(text -> text.contains("\n") || text.contains("\r")).isPresent()) {
                 throw new IllegalArgumentException("the token must not contain a line break");
             }
         }
 
         /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
+        public Node(URI url, Optional<String> token) {
+            this(url, () -> token, Optional.empty());
+        }
+
+        /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
         public Node(String url, Optional<String> token) {
             this(uri(url), token);
+        }
+
+        /** A copy that trusts only these authorities. */
+        public Node trusting(Authorities others) {
+            return new Node(url, token, Optional.of(others));
+        }
+
+        @Override
+        public String toString() {
+            return url.toString();
         }
     }
 
@@ -123,7 +140,13 @@ public final class RpcConnection {
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    private static URI uri(String url) {
+    /** A URL, valid or not, without the parts in which people put secrets: user name, password and query. */
+    public static String redacted(String url) {
+        return url.replaceFirst("^([^/]*//)?[^/]*@", "$1").replaceFirst("(?s)\\?.*", "");
+    }
+
+    private static URI uri(String given) {
+        String url = redacted(given);
         try {
             URI uri = new URI(url);
             if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
@@ -155,6 +178,7 @@ public final class RpcConnection {
      *
      * @param wait how long the call asks the node to wait; added to the timeout
      * @throws RpcErrorException if the node answers with an error
+     * @throws AccessException if TLS, a proxy or authentication fails
      * @throws IOException if there is no JSON-RPC response in time; a write may have taken effect. The failures of
      *     other nodes are attached as suppressed exceptions
      */

@@ -18,7 +18,7 @@ final class Session {
             throw new IllegalArgumentException("at least one node is required");
         }
         this.endpoints = nodes.stream()
-                .map(node -> new HttpEndpoint(node.url(), node.token(), RpcConnection.MAX_RESPONSE_BYTES))
+                .map(node -> new HttpEndpoint(node, RpcConnection.MAX_RESPONSE_BYTES))
                 .toList();
     }
 

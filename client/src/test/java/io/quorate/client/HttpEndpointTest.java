@@ -47,7 +47,7 @@ class HttpEndpointTest {
 
     private HttpEndpoint endpoint(String scheme) {
         URI url = URI.create(scheme + "://127.0.0.1:" + server.getLocalPort() + "/rpc?a=b%20c");
-        return new HttpEndpoint(url, Optional.of("secret"), 100);
+        return new HttpEndpoint(new RpcConnection.Node(url, Optional.of("secret")), 100);
     }
 
     @AfterEach
@@ -176,8 +176,7 @@ class HttpEndpointTest {
         https.start();
         SSLContext.setDefault(context);
         try {
-            Function<String, HttpEndpoint> at = host -> new HttpEndpoint(
-                    URI.create("https://" + host + ":" + https.getAddress().getPort() + "/"), Optional.empty(), 100);
+            Function<String, HttpEndpoint> at = host -> new HttpEndpoint(new RpcConnection.Node(URI.create("https://" + host + ":" + https.getAddress().getPort() + "/"), Optional.empty()), 100);
             HttpEndpoint right = at.apply("user@127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThat(post(right).get().status()).isEqualTo(204);

@@ -32,10 +32,8 @@ public enum ErrorCode {
     OVERLOADED(-32005, "the node is overloaded; retry later"),
     /** This node's keystore has no key for the instance. Register it here, or vote where it was registered. */
     NO_INSTANCE_KEY(-32006, "this node has no key for the instance; data.code says whether it is registered elsewhere"),
-    /** The method signs with the node's keys or changes the node, and this caller may not run it; the message says what to do. */
-    UNSAFE_METHOD(
-            -32007,
-            "permission denied: the method uses the node's keys or changes the node, and requires operator access"),
+    /** The caller lacks the method's scope; {@code data.scope} names it. */
+    PERMISSION_DENIED(-32007, "permission denied: the caller needs a token with the scope in data.scope"),
     /** A ballot may not be revealed yet; {@code data.waitMillis} is the remaining time. */
     TOO_EARLY(
             -32008,

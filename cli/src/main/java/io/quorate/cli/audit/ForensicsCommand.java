@@ -1,5 +1,9 @@
 package io.quorate.cli.audit;
 
+import io.quorate.client.RpcConnection;
+import java.util.Map;
+import io.quorate.cli.rpc.CredentialOptions;
+import io.quorate.cli.rpc.Credentials;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
@@ -95,6 +99,9 @@ public final class ForensicsCommand implements Callable<Integer> {
                     + " the same order; each token is sent only to its node.")
     private List<Path> tokenFiles = List.of();
 
+    @Option(names = "--rpc-ca-file", paramLabel = "FILE", description = CredentialOptions.CA_FILE)
+    private Optional<Path> caFile = Optional.empty();
+
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
@@ -132,10 +139,11 @@ public final class ForensicsCommand implements Callable<Integer> {
                 names.add(path.toString());
             }
             for (int i = 0; i < peers.size(); i++) {
-                Optional<String> token =
-                        tokenFiles.isEmpty() ? Optional.empty() : Optional.of(TokenFile.read(tokenFiles.get(i)));
-                witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), token), genesis.chain(), limit));
-                names.add(peers.get(i));
+                Optional<Path> token = tokenFiles.isEmpty() ? Optional.empty() : Optional.of(tokenFiles.get(i));
+                // No token from the environment: these nodes are under suspicion, and each would get it.
+                Credentials credentials = Credentials.of(token, caFile, Map.of());
+                witnesses.add(new PeerWitness(RpcClient.at(peers.get(i), credentials), genesis.chain(), limit));
+                names.add(RpcConnection.redacted(peers.get(i)));
             }
             Optional<Forensics.TrustedSet> start = pin.map(
                     block -> Forensics.TrustedSet.find(witnesses, block)

@@ -1,5 +1,6 @@
 package io.quorate.cli.audit;
 
+import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
@@ -205,8 +206,7 @@ final class PeerWitness implements Witness {
                                 method + " failed at " + client.shown() + ": " + e.getMessage(), e);
                     }
                 } catch (IOException e) {
-                    if (left == 1) {
-                        throw client.unreachable(e);
+                    if (left == 1 || AccessException.isPermanent(e)) { throw client.unreachable(e);
                     }
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);

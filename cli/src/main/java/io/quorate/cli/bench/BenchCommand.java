@@ -1,5 +1,9 @@
 package io.quorate.cli.bench;
 
+import io.quorate.client.RpcConnection;
+import io.quorate.cli.rpc.CredentialOptions;
+import io.quorate.cli.rpc.Credentials;
+import picocli.CommandLine.Mixin;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.api.text.Durations;
@@ -73,6 +77,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "RPC URL of a node. May be repeated; if a node stops, its load fails over to the"
                     + " next. Default: http://127.0.0.1:9944.")
     private List<String> rpc = List.of();
+
+    @Mixin
+    private final CredentialOptions access = new CredentialOptions();
 
     @Option(
             names = "--clients",
@@ -188,11 +195,12 @@ public final class BenchCommand implements Callable<Integer> {
     private BenchOptions options() {
         List<String> problems = new ArrayList<>();
         List<NodeAddress> nodes = new ArrayList<>();
+        Credentials credentials = access.credentials();
         for (String url : rpc) {
             try {
-                nodes.add(NodeAddress.parse(url));
+                nodes.add(NodeAddress.parse(url, credentials));
             } catch (IllegalArgumentException e) {
-                problems.add("--rpc " + url + " " + e.getMessage());
+                problems.add("--rpc " + RpcConnection.redacted(url) + " " + e.getMessage());
             }
         }
         int senders = clients.orElse(rate.isPresent() ? OPEN_SENDERS : 1);

@@ -1,5 +1,7 @@
 package io.quorate.cli.bench;
 
+import io.quorate.cli.rpc.RpcClient;
+import java.util.Optional;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.quorate.cli.bench.BenchOptions.Pace;
@@ -114,18 +116,22 @@ record BenchRun(
             answers.put(pool, onLoop(() -> ChainProbe.ask(pool)));
         }
         Map<NettyHttpPool, Found.Chain> chains = new LinkedHashMap<>();
+ String advice = "start a node, or specify another with --rpc URL";
         for (Map.Entry<NettyHttpPool, CompletableFuture<Found>> each : answers.entrySet()) {
             Found found = each.getValue().join();
             if (found instanceof Found.Chain chain) {
                 chains.put(each.getKey(), chain);
             } else {
-                unavailable.add(nodes.get(each.getKey()) + " (" + ((Found.Failed) found).kind() + ")");
+                String kind = ((Found.Failed) found).kind();
+                Optional<String> hint = FailureKinds.accessReason(kind).map(RpcClient::advice);
+                advice = hint.orElse(advice);
+                unavailable.add(nodes.get(each.getKey()) + " (" + kind + ")");
             }
         }
         String unavailableText = String.join(", ", unavailable);
         if (chains.isEmpty()) {
             throw OperatorException.failure(
-                    "cannot connect to " + unavailableText + ": start a node, or specify another with --rpc URL");
+                    "cannot connect to " + unavailableText + ": " + advice);
         }
         if (chains.values().stream().map(Found.Chain::id).distinct().count() > 1) {
             throw OperatorException.failure("the --rpc nodes are on different chains: use nodes of a single chain");

@@ -1,5 +1,10 @@
 package io.quorate.cli.bench;
 
+import io.netty.handler.ssl.NotSslRecordException;
+import javax.net.ssl.SSLHandshakeException;
+import java.security.cert.CertificateException;
+import io.quorate.client.AccessException.Reason;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.rpc.ErrorCode;
 import java.util.Arrays;
@@ -16,9 +21,39 @@ final class FailureKinds {
     /** The response violates JSON-RPC or the method's schema. */
     static final String MALFORMED = "MALFORMED_ANSWER";
 
+    static final String CERTIFICATE = "CERTIFICATE_NOT_VERIFIED";
+    static final String TLS = "TLS_HANDSHAKE_FAILED";
+
     private static final Pattern CODE = Pattern.compile("[A-Z][A-Z0-9_]{0,39}");
 
     private FailureKinds() {}
+
+    /** The kind of a failure of a connection. */
+    static String of(Throwable failure) {
+        String kind = CONNECTION_LOST;
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) {
+                return CERTIFICATE;
+            }
+            if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
+                kind = TLS;
+            }
+        }
+        return kind;
+    }
+
+    /** Why a node cannot be used, if the reason is not that it is absent. */
+    static Optional<Reason> accessReason(String kind) {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case CERTIFICATE -> Reason.CERTIFICATE;
+                    case TLS, "HTTP_400" -> Reason.TLS;
+                    case "HTTP_401" -> Reason.AUTHENTICATION;
+                    case "HTTP_403" -> Reason.FORBIDDEN;
+                    case "HTTP_502", "HTTP_504" -> Reason.PROXY_UNAVAILABLE;
+                    default -> kind.matches("HTTP_(3..|407)") ? Reason.PROXY_REFUSED : null;
+                });
+    }
 
     static String http(int status) {
         return "HTTP_" + status;

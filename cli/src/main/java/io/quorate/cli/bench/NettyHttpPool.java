@@ -1,5 +1,10 @@
 package io.quorate.cli.bench;
 
+import io.quorate.node.config.OperatorException;
+import javax.net.ssl.SSLException;
+import io.quorate.client.Authorities;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -40,12 +45,14 @@ final class NettyHttpPool implements HttpPool {
     private final EventLoop loop;
     private final int maxConnections;
     private final Bootstrap bootstrap;
+    private final Optional<SslContext> tls;
     private final Deque<Connection> idle = new ArrayDeque<>();
     private int busy;
 
     NettyHttpPool(NodeAddress node, InetSocketAddress address, EventLoop loop, int maxConnections) {
         this.node = node;
         this.loop = loop;
+        this.tls = node.usesTls() ? Optional.of(tlsContext(node)) : Optional.empty();
         this.maxConnections = maxConnections;
         this.bootstrap = new Bootstrap()
                 .group(loop)
@@ -53,6 +60,16 @@ final class NettyHttpPool implements HttpPool {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .remoteAddress(address);
+    }
+
+    private static SslContext tlsContext(NodeAddress node) {
+        SslContextBuilder builder = SslContextBuilder.forClient().endpointIdentificationAlgorithm("HTTPS");
+        node.node().authorities().map(Authorities::trustManagers).ifPresent(builder::trustManager);
+        try {
+            return builder.build();
+        } catch (SSLException e) {
+            throw OperatorException.failure("cannot use TLS: " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -80,6 +97,7 @@ final class NettyHttpPool implements HttpPool {
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+ tls.ifPresent(context -> channel.pipeline().addLast(context.newHandler(channel.alloc(), node.host(), node.port())));
                         channel.pipeline()
                                 .addLast(new HttpClientCodec())
                                 .addLast(new HttpObjectAggregator(MAX_RESPONSE_BYTES))
@@ -89,6 +107,8 @@ final class NettyHttpPool implements HttpPool {
                 .connect()
                 .addListener(connected -> {
                     if (connected.isSuccess()) {
+ // Read for each connection: a node that restarts replaces the operator's token.
+ connection.token = node.node().token().get();
                         connection.write(exchange, body);
                     } else {
                         boolean refused = connected.cause() instanceof ConnectException;
@@ -128,6 +148,7 @@ final class NettyHttpPool implements HttpPool {
     private final class Connection extends SimpleChannelInboundHandler<FullHttpResponse> {
         private Optional<Channel> channel = Optional.empty();
         private Optional<Exchange> current = Optional.empty();
+        private Optional<String> token = Optional.empty();
         private boolean reusable = true;
 
         @Override
@@ -150,10 +171,11 @@ final class NettyHttpPool implements HttpPool {
                     .set(HttpHeaderNames.HOST, node.authority())
                     .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
                     .set(HttpHeaderNames.CONTENT_LENGTH, body.length);
-            var unused = open.writeAndFlush(request).addListener(written -> {
+ token.ifPresent(secret -> request.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + secret));
+ var unused = open.writeAndFlush(request).addListener(written -> {
                 if (!written.isSuccess()) {
                     // Deferred, because this may run inside post().
-                    loop.execute(this::lost);
+                    loop.execute(() -> lost(FailureKinds.of(written.cause())));
                 }
             });
         }
@@ -186,20 +208,18 @@ final class NettyHttpPool implements HttpPool {
         }
 
         @Override
-        public void channelInactive(ChannelHandlerContext context) {
-            lost();
+        public void channelInactive(ChannelHandlerContext context) { lost(FailureKinds.CONNECTION_LOST);
         }
 
         @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            lost();
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) { lost(FailureKinds.of(cause));
         }
 
-        private void lost() {
+        private void lost(String kind) {
             idle.remove(this);
             Optional<Exchange> exchange = current;
             var unused = channel.orElseThrow().close();
-            exchange.ifPresent(each -> each.end(new Reply.Lost(FailureKinds.CONNECTION_LOST)));
+            exchange.ifPresent(each -> each.end(new Reply.Lost(kind)));
         }
     }
 }

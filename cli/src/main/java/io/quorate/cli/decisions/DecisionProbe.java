@@ -1,5 +1,6 @@
 package io.quorate.cli.decisions;
 
+import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
@@ -54,6 +55,9 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             return new DecisionWait.Waiting(
                     Optional.empty(), unopened ? Quoted.of(topic) + " has not been opened yet" : RpcClient.describe(e));
         } catch (IOException e) {
+            if (AccessException.isPermanent(e)) {
+                throw client.unreachable(e);
+            }
             return new DecisionWait.Waiting(
                     Optional.empty(), String.valueOf(client.unreachable(e).getMessage()));
         }

@@ -1,5 +1,6 @@
 package io.quorate.cli.rpc;
 
+import picocli.CommandLine.Mixin;
 import io.quorate.api.text.Durations;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.config.TokenFile;
@@ -20,12 +21,8 @@ public final class NodeOptions {
                     + " next when one is unreachable or stale.")
     private List<String> urls = List.of(RpcClient.DEFAULT_URL);
 
-    @Option(
-            names = "--rpc-token-file",
-            paramLabel = "FILE",
-            description = "File with the bearer token on its first line; sent to every URL. Default: the operator"
-                    + " token of your local node.")
-    private Optional<Path> tokenFile = Optional.empty();
+    @Mixin
+    private final CredentialOptions credentials = new CredentialOptions();
 
     @Option(
             names = "--rpc-timeout",
@@ -39,6 +36,6 @@ public final class NodeOptions {
         if (limit.isZero()) {
             throw OperatorException.usage("--rpc-timeout " + timeout + ": must be positive, such as 5s");
         }
-        return RpcClient.at(urls, tokenFile.map(TokenFile::read), limit);
+        return RpcClient.at(urls, credentials.credentials(), limit);
     }
 }

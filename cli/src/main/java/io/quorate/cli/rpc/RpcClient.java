@@ -1,5 +1,6 @@
 package io.quorate.cli.rpc;
 
+import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
@@ -27,7 +28,6 @@ public record RpcClient(RpcConnection connection) {
     /** A node's default address. */
     static final String DEFAULT_URL = "http://127.0.0.1:9944";
 
-    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
     static final String DEFAULT_TIMEOUT = "20s";
 
     /**
@@ -36,18 +36,18 @@ public record RpcClient(RpcConnection connection) {
      * @throws OperatorException if the text is not a valid URL
      */
     public static RpcClient at(String url) {
-        return at(url, Optional.empty());
+        return at(url, Credentials.DEFAULT);
     }
 
-    /** Creates a client with a bearer token. Without one, uses the operator token of a local node. */
-    public static RpcClient at(String url, Optional<String> token) {
-        return at(List.of(url), token, Durations.parse(DEFAULT_TIMEOUT));
+    /** Creates a client with these credentials. */
+    public static RpcClient at(String url, Credentials credentials) {
+        return at(List.of(url), credentials, Durations.parse(DEFAULT_TIMEOUT));
     }
 
     /** Creates a client that fails over to the next node when one is unreachable or stale. */
-    static RpcClient at(List<String> urls, Optional<String> token, Duration timeout) {
+    static RpcClient at(List<String> urls, Credentials credentials, Duration timeout) {
         return new RpcClient(
-                new RpcConnection(urls.stream().map(url -> node(url, token)).toList(), timeout));
+                new RpcConnection(urls.stream().map(credentials::at).toList(), timeout));
     }
 
     /** A view whose reads have this consistency. */
@@ -58,22 +58,6 @@ public record RpcClient(RpcConnection connection) {
     /** A view whose calls all end within this time from now. */
     public RpcClient within(Duration time) {
         return new RpcClient(connection.within(time));
-    }
-
-    private static RpcConnection.Node node(String url, Optional<String> token) {
-        try {
-            return new RpcConnection.Node(url, token.or(() -> operatorToken(URI.create(url))));
-        } catch (IllegalArgumentException e) {
-            throw OperatorException.usage("--rpc " + url + ": expected a URL such as " + DEFAULT_URL);
-        }
-    }
-
-    private static Optional<String> operatorToken(URI url) {
-        return Optional.ofNullable(url.getHost())
-                .filter(LOOPBACK::contains)
-                .flatMap(host -> TokenFile.ofPort(url.getPort()))
-                .filter(Files::exists)
-                .map(TokenFile::read);
     }
 
     public interface Call<T> {
@@ -159,12 +143,24 @@ public record RpcClient(RpcConnection connection) {
             line = "the server at " + where
                     + " closed the connection, possibly after accepting the request: the node may be stopping or"
                     + " overloaded; otherwise check --rpc";
-        } else if (String.valueOf(e.getMessage()).startsWith("HTTP status 401")) {
-            line = "authentication failed at " + where + " (HTTP 401): pass a token with --rpc-token-file";
+        } else if (e instanceof AccessException access) {
+            line = where + ": " + e.getMessage() + "; " + advice(access.reason());
         } else {
             line = "invalid response from " + where + ": " + e.getMessage();
         }
         return OperatorException.failure(line, e);
+    }
+
+    /** What the user can do about a failure. */
+    public static String advice(AccessException.Reason reason) {
+        return switch (reason) {
+            case AUTHENTICATION -> "pass a token with --rpc-token-file";
+            case CERTIFICATE -> "pass its authority with --rpc-ca-file, and check its names and dates";
+            case TLS -> "check whether --rpc needs http:// or https://";
+            case FORBIDDEN -> "check the host name in --rpc";
+            case PROXY_REFUSED -> "check --rpc, and the proxy's configuration";
+            case PROXY_UNAVAILABLE -> "check that the node behind the proxy is running";
+        };
     }
 
     /** The URL without the trailing slash, which the user has not typed. */

@@ -1,5 +1,6 @@
 package io.quorate.cli.status;
 
+import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
@@ -95,6 +96,9 @@ public final class TopCommand implements Callable<Integer> {
                 lines = lines(client.shown(), now, Optional.of(last));
                 last = now;
             } catch (IOException | RpcErrorException e) {
+                if (e instanceof IOException failure && AccessException.isPermanent(failure)) {
+                    throw client.unreachable(failure);
+                }
                 lines = List.of("no response from " + client.shown() + "; retrying");
             }
             screen.draw(

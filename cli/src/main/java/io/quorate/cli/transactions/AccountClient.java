@@ -1,5 +1,6 @@
 package io.quorate.cli.transactions;
 
+import io.quorate.client.AccessException;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
@@ -186,6 +187,9 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
             }
             throw e;
         } catch (IOException e) {
+            if (AccessException.isPermanent(e)) {
+                throw client.unreachable(e);
+            }
             throw inDoubt(String.valueOf(client.unreachable(e).getMessage()), transaction, e);
         }
     }

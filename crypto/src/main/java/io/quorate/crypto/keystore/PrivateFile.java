@@ -118,7 +118,7 @@ public final class PrivateFile {
     }
 
     /** Makes the names of a directory's files durable. */
-    static void syncDirectory(Path directory) throws IOException {
+    public static void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -132,8 +132,9 @@ public record NodeConfig(
      *
      * @param listen port 0 picks a free port
      * @param votesPerMinute limit for each instance
-     * @param methods methods for callers on other machines; local callers may use all
-     * @param tokenFile has the bearer token that callers must send; empty if none is needed
+     * @param tls empty if the node speaks only plain HTTP
+     * @param behindProxy whether the operator says that a proxy provides TLS
+     * @param isPublic whether callers without a token may read and submit
      * @param hosts accepted host names besides those of the loopback interface
      * @param origins web origins that may call
      * @param connections maximum number of simultaneous connections
@@ -141,8 +142,7 @@ public record NodeConfig(
     public record Rpc(
             InetSocketAddress listen,
             int votesPerMinute,
-            RpcMethods methods,
-            Optional<Path> tokenFile,
+            Optional<Tls> tls, boolean behindProxy, boolean isPublic,
             List<String> hosts,
             List<String> origins,
             int connections) {
@@ -150,15 +150,15 @@ public record NodeConfig(
             hosts = List.copyOf(hosts);
             origins = List.copyOf(origins);
         }
+
+        /** Whether other machines can call. */
+        public boolean isExposed() {
+            return behindProxy || !listen.getAddress().isLoopbackAddress();
+        }
     }
 
-    /** RPC methods that callers on other machines may use. */
-    public enum RpcMethods {
-        /** Only methods that neither use the node's keys nor change the node. */
-        SAFE,
-        /** All. */
-        UNSAFE
-    }
+    /** The PEM files of the RPC server. */
+    public record Tls(Path certificate, Path key) {}
 
     /**
      * Settings of the metrics server.
@@ -200,8 +200,7 @@ public record NodeConfig(
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
                 settings.get(Setting.VOTES_PER_MINUTE),
-                settings.get(Setting.RPC_METHODS),
-                settings.find(Setting.RPC_TOKEN_FILE),
+                tls(settings, problems), settings.get(Setting.RPC_BEHIND_PROXY), settings.get(Setting.RPC_PUBLIC),
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
                 settings.get(Setting.RPC_CONNECTIONS));
@@ -268,6 +267,20 @@ public record NodeConfig(
 
     private static InetSocketAddress listen(boolean external, int port) {
         return external ? new InetSocketAddress(port) : new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    /** members.md, Connections and callers: RPC beyond loopback needs TLS, or the word that a proxy provides it. */
+    private static Optional<Tls> tls(Settings settings, List<String> problems) {
+        Optional<Path> certificate = settings.find(Setting.RPC_TLS_CERT);
+        Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);
+        if (certificate.isPresent() != key.isPresent()) {
+            problems.add("--rpc-tls-cert and --rpc-tls-key belong together: give both");
+        } else if (certificate.isEmpty() && settings.get(Setting.RPC_EXTERNAL) && !settings.get(Setting.RPC_BEHIND_PROXY)) {
+            problems.add(settings.origin(Setting.RPC_EXTERNAL)
+                    + ": RPC beyond loopback needs TLS: give --rpc-tls-cert and --rpc-tls-key, or --rpc-behind-proxy if a"
+                    + " proxy provides it");
+        }
+        return certificate.flatMap(chain -> key.map(secret -> new Tls(chain, secret)));
     }
 
     private static void checkPorts(Settings settings, List<String> problems) {

@@ -105,19 +105,18 @@ public record Setting<T>(
     static final Setting<Integer> RPC_PORT =
             of("rpc-port", "PORT", SettingTypes.PORT, "9944", "The port of JSON-RPC and /health.");
     static final Setting<Boolean> RPC_EXTERNAL =
-            flag("rpc-external", "Serve RPC on all interfaces, not only on loopback.");
-    static final Setting<NodeConfig.RpcMethods> RPC_METHODS = of(
-            "rpc-methods",
-            "safe|unsafe",
-            SettingTypes.RPC_METHODS,
-            "safe",
-            "Whether remote callers may use methods that sign with this node's keys or administer it.");
-    static final Setting<Path> RPC_TOKEN_FILE = of(
-            "rpc-token-file",
+            flag("rpc-external", "Serve RPC on all interfaces, not only on loopback. Needs --rpc-tls-cert or --rpc-behind-proxy.");
+    static final Setting<Path> RPC_TLS_CERT = of(
+            "rpc-tls-cert",
             "FILE",
             SettingTypes.PATH,
-            "Require this file's first line as a bearer token for RPC. A missing file is created with a "
-                    + "random token.");
+            "Serve RPC over TLS with this PEM certificate chain. Reloaded when it changes.");
+    static final Setting<Path> RPC_TLS_KEY =
+            of("rpc-tls-key", "FILE", SettingTypes.PATH, "The certificate's private key, in PEM (PKCS #8).");
+    static final Setting<Boolean> RPC_BEHIND_PROXY =
+            flag("rpc-behind-proxy", "Declare that a proxy or tunnel in front of the RPC port provides TLS.");
+    static final Setting<Boolean> RPC_PUBLIC =
+            flag("rpc-public", "Let callers without a token read, and submit transactions that they have signed.");
     static final Setting<List<String>> RPC_HOSTS =
             list("rpc-hosts", "NAME[,NAME...]", "Host names allowed in RPC requests, besides those of loopback.");
     static final Setting<List<String>> RPC_ORIGINS =

@@ -31,8 +31,6 @@ final class SettingTypes {
             new ValueType<>(SettingTypes::address, address -> quoted(address.getHostAddress()));
     static final ValueType<String> DEVELOPMENT_KEY =
             new ValueType<>(SettingTypes::developmentKey, SettingTypes::quoted);
-    static final ValueType<NodeConfig.RpcMethods> RPC_METHODS =
-            either(NodeConfig.RpcMethods.SAFE, NodeConfig.RpcMethods.UNSAFE);
     static final ValueType<NodeConfig.Sync> SYNC = either(NodeConfig.Sync.BLOCKS, NodeConfig.Sync.SNAPSHOT);
     static final ValueType<Optional<Integer>> PRUNING = new ValueType<>(
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));

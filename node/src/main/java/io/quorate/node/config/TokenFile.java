@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** A bearer token in the first line of a file that only its owner may read (operations.md, HTTP). */
+/** A bearer token in the first line of a file that only its owner may read (rpc-access.md, Tokens). */
 public final class TokenFile {
     private static final int MAX_BYTES = 4_096;
     private static final int MIN_CHARACTERS = 16;
@@ -35,14 +35,6 @@ public final class TokenFile {
         return token;
     }
 
-    /** Reads the token. If the file is missing, creates it with a random token. */
-    public static String readOrCreate(Path file) {
-        if (!Files.exists(file)) {
-            write(file, random());
-        }
-        return read(file);
-    }
-
     public static String random() {
         byte[] bytes = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(bytes);
@@ -56,10 +48,15 @@ public final class TokenFile {
      */
     public static void replace(Path file, String token) {
         FileErrors.explain("cannot replace token file " + file, () -> Files.deleteIfExists(file));
-        write(file, token);
+        create(file, token);
     }
 
-    private static void write(Path file, String token) {
+    /**
+     * Writes a token to a new file.
+     *
+     * @throws OperatorException if the file exists or cannot be written
+     */
+    public static void create(Path file, String token) {
         FileErrors.explain("cannot create token file " + file, () -> {
             PrivateFile.createDirectories(
                     Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file));

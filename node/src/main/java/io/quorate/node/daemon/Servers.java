@@ -41,16 +41,13 @@ final class Servers implements AutoCloseable {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    /** File name in the base path. */
-    private static final String OPERATOR_TOKEN = "rpc-token";
-
     private final Node node;
     private final RpcServer rpc;
     private final MetricsServer metrics;
-    private final String operatorToken;
+    private final RpcAccess access;
 
-    private Servers(Node node, RpcServer rpc, MetricsServer metrics, String operatorToken) {
-        this.operatorToken = operatorToken;
+    private Servers(Node node, RpcServer rpc, MetricsServer metrics, RpcAccess access) {
+ this.access = access;
         this.node = node;
         this.rpc = rpc;
         this.metrics = metrics;
@@ -62,7 +59,7 @@ final class Servers implements AutoCloseable {
 
     /** Starts the node again after {@link #close}, without asking for its passphrase. The operator's token stays valid. */
     Servers restart(NodeConfig config) {
-        return start(config, node::keys, operatorToken);
+        return start(config, node::keys, access.operatorToken());
     }
 
     private static Servers start(NodeConfig config, Supplier<NodeKeys> keys, String operatorToken) {
@@ -74,26 +71,22 @@ final class Servers implements AutoCloseable {
             });
             opened.push(node);
             StartupLog.writeOmissions(config, PeerIds.of(node.keys().node().publicKey()));
-            RpcConfig settings = settings(config.rpc());
-            // operations.md, HTTP: no operator token where all callers share a token, or where the keys are public
-            // anyway
-            Optional<String> operator =
-                    settings.access().token().isPresent() || config.genesis().development()
-                            ? Optional.empty()
-                            : Optional.of(operatorToken);
-            Path file = config.storage().basePath().resolve(OPERATOR_TOKEN);
-            if (operator.isPresent()) {
-                TokenFile.replace(file, operator.get());
-                settings = settings.withAccess(settings.access().withOperator(operator.get()));
-            }
+            RpcAccess access = RpcAccess.load(config, operatorToken);
+            opened.push(access);
+            RpcConfig settings = settings(config.rpc()).withAccess(access.rules());
+            // Before the port answers, so that a waiting command never meets the new node with the old token.
+            access.publishOperatorToken(settings.bind().getPort());
             RpcServer rpc = rpc(settings, node, config);
             opened.push(rpc);
-            operator.ifPresent(token -> publishToken(token, rpc.address().getPort(), file));
-            LOG.info("serving RPC on {}", url(rpc.address()));
+            if (settings.bind().getPort() == 0) {
+                access.publishOperatorToken(rpc.address().getPort());
+            }
+            access.watchCertificate();
+            LOG.info("serving RPC on {}", url(config.rpc().tls().isPresent() ? "https" : "http", rpc.address()));
             MetricsServer metrics = metrics(config.metrics(), node);
             opened.push(metrics);
             LOG.info("serving metrics on {}/metrics", url(metrics.address()));
-            return new Servers(node, rpc, metrics, operatorToken);
+            return new Servers(node, rpc, metrics, access);
         } catch (RuntimeException e) {
             opened.forEach(Servers::closeQuietly);
             throw e;
@@ -107,7 +100,7 @@ final class Servers implements AutoCloseable {
         if (config.metrics().fixed()) {
             checkPort(config.metrics().listen(), "metrics port ", "--prometheus-port");
         }
-        config.rpc().tokenFile().filter(Files::exists).ifPresent(TokenFile::read);
+        RpcAccess.check(config);
     }
 
     private static void checkPort(InetSocketAddress address, String name, String option) {
@@ -125,30 +118,10 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    /**
-     * Leaves the operator's token where this user's commands look for it. Without a home directory, commands need an
-     * option.
-     */
-    private static void publishToken(String token, int port, Path file) {
-        try {
-            Path published = TokenFile.ofPort(port)
-                    .orElseThrow(() -> OperatorException.failure("this user has no home directory"));
-            TokenFile.replace(published, token);
-        } catch (OperatorException e) {
-            LOG.warn("{}: commands that act with this node's keys need --rpc-token-file {}", e.getMessage(), file);
-        }
-    }
-
     private static RpcConfig settings(NodeConfig.Rpc rpc) {
-        RpcConfig.Access access = new RpcConfig.Access(
-                Set.copyOf(rpc.hosts()),
-                Set.copyOf(rpc.origins()),
-                rpc.tokenFile().map(TokenFile::readOrCreate),
-                Optional.empty(),
-                rpc.methods() == NodeConfig.RpcMethods.UNSAFE);
         return RpcConfig.at(rpc.listen())
                 .withVotesPerMinute(rpc.votesPerMinute())
-                .withAccess(access)
+                
                 .withHttp(HttpLimits.DEFAULT.withConnections(OpenFiles.connections(rpc.connections())));
     }
 
@@ -186,7 +159,11 @@ final class Servers implements AutoCloseable {
 
     /** The URL of an address, with brackets around IPv6 addresses. */
     static String url(InetSocketAddress address) {
-        return "http://" + NetUtil.toSocketAddressString(address);
+        return url("http", address);
+    }
+
+    private static String url(String scheme, InetSocketAddress address) {
+        return scheme + "://" + NetUtil.toSocketAddressString(address);
     }
 
     private static void closeQuietly(AutoCloseable resource) {
@@ -217,6 +194,7 @@ final class Servers implements AutoCloseable {
         drain();
         metrics.close();
         rpc.close();
+        access.close();
         node.close();
     }
 }

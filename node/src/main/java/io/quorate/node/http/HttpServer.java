@@ -187,6 +187,8 @@ public final class HttpServer implements AutoCloseable {
                             .addLast(new ReadGate(reading, slot.get().from(), readPrice))
                             .addLast(new LingeringClose(LINGER, slot.get()::end));
                 }
+                boolean loopback = slot.get().from().equals(Origin.LOOPBACK);
+                service.tls().ifPresent(tls -> channel.pipeline().addLast(new TlsDetector(tls, loopback)));
                 channel.pipeline()
                         .addLast(new DirectWrites())
                         .addLast(new HttpServerCodec(decoding))

@@ -1,5 +1,6 @@
 package io.quorate.node.http;
 
+import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
@@ -11,6 +12,11 @@ public interface HttpService {
 
     /** The service for a WebSocket upgrade that was not refused; empty if the path has no WebSocket. */
     default Optional<SocketService> socket(HttpHead head) {
+        return Optional.empty();
+    }
+
+    /** The TLS context for a new connection; empty if the server speaks only plain HTTP. */
+    default Optional<SslContext> tls() {
         return Optional.empty();
     }
 

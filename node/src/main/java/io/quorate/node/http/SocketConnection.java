@@ -1,5 +1,6 @@
 package io.quorate.node.http;
 
+import io.netty.handler.ssl.SslHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -127,11 +128,15 @@ final class SocketConnection extends SimpleChannelInboundHandler<WebSocketFrame>
      */
     void join(ChannelPipeline pipeline) {
         // A lingering connection stops reading at its first bytes, so they must get there.
-        ChannelHandlerContext lingering = pipeline.context(LingeringClose.class);
-        if (lingering == null) {
+        // Only decrypted bytes add up to frames.
+        ChannelHandlerContext previous = pipeline.context(SslHandler.class);
+        if (previous == null) {
+            previous = pipeline.context(LingeringClose.class);
+        }
+        if (previous == null) {
             pipeline.addFirst(new ReceivedBytes());
         } else {
-            pipeline.addAfter(lingering.name(), null, new ReceivedBytes());
+            pipeline.addAfter(previous.name(), null, new ReceivedBytes());
         }
         // The validator must not write close frames: no queue would count them.
         pipeline.addLast(new Utf8FrameValidator(false)).addLast(this);

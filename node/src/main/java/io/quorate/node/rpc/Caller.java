@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.transport.Origin;
 import java.util.Optional;
@@ -9,8 +10,8 @@ public interface Caller {
     /** The caller's address range. */
     Origin from();
 
-    /** Why this caller may not run unsafe methods, and what to do about it; empty if it may. */
-    Optional<String> denialReason();
+    /** What the caller may do, and the name of its token. */
+    Rights rights();
 
     /** Maximum length of the response to one body, in bytes, for a batch or a single call. */
     int maxResponseBytes();
@@ -27,12 +28,12 @@ public interface Caller {
      *
      * @param share the memory budget of the response
      */
-    static Caller overHttp(Origin from, Optional<String> denialReason, ByteBudget.Share share) {
-        return new Http(from, denialReason, share);
+    static Caller overHttp(Origin from, Rights rights, ByteBudget.Share share) {
+        return new Http(from, rights, share);
     }
 
     /** A caller over plain HTTP, which cannot get notifications. */
-    record Http(Origin from, Optional<String> denialReason, ByteBudget.Share share) implements Caller {
+    record Http(Origin from, Rights rights, ByteBudget.Share share) implements Caller {
         private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
         @Override

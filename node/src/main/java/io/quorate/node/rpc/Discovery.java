@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
@@ -30,7 +31,7 @@ public final class Discovery {
                 List.of(),
                 Json.object().put("$ref", META_SCHEMA),
                 List.of(),
-                false,
+                Scope.READ,
                 arguments -> CompletableFuture.completedFuture(new RpcAnswer.Result<>(document(all, version))));
         all.add(discover);
         return List.copyOf(all);

@@ -38,6 +38,7 @@ public final class JsonRpc {
 
     private final Map<String, RpcMethod> methods = new TreeMap<>();
     private final int maxBatch;
+    private final Permissions permissions;
     private final LongSupplier cpuNanos;
     private final IntSupplier shedding;
 
@@ -49,12 +50,13 @@ public final class JsonRpc {
      * @param shedding the current divisor of a remote batch's CPU time limit
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(Collection<RpcMethod> methods, int maxBatch, LongSupplier cpuNanos, IntSupplier shedding) {
+    public JsonRpc(Collection<RpcMethod> methods, Permissions permissions, int maxBatch, LongSupplier cpuNanos, IntSupplier shedding) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());
             }
         }
+        this.permissions = permissions;
         this.maxBatch = maxBatch;
         this.cpuNanos = cpuNanos;
         this.shedding = shedding;
@@ -264,13 +266,11 @@ public final class JsonRpc {
         if (method == null) {
             return failed(unknown(name));
         }
-        if (method.unsafe() && caller.denialReason().isPresent()) {
-            return failed(RpcError.of(
-                    ErrorCode.UNSAFE_METHOD,
-                    name + " requires operator access: " + caller.denialReason().get()));
-        }
         try {
-            return method.handler().call(Arguments.of(method, params, caller, callBatch));
+            permissions.checkScope(method, caller.rights());
+            Arguments arguments = Arguments.of(method, params, caller, callBatch);
+            permissions.checkInstances(method, arguments);
+            return method.handler().call(arguments);
         } catch (RpcException e) {
             return failed(e.error());
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,8 @@
 package io.quorate.node.rpc;
 
+import java.util.function.Supplier;
+import io.netty.handler.ssl.SslContext;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.http.HttpLimits;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -25,7 +28,7 @@ public record RpcConfig(
         Subscriptions subscriptions) {
     /** The defaults of operations.md and ledger.md, with this address. */
     public static RpcConfig at(InetSocketAddress bind) {
-        return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.LOCAL, 50, Subscriptions.DEFAULT);
+        return new RpcConfig(bind, HttpLimits.DEFAULT, Calls.DEFAULT, Access.development(), 50, Subscriptions.DEFAULT);
     }
 
     /**
@@ -120,42 +123,47 @@ public record RpcConfig(
      *
      * @param hosts allowed names in the Host header besides those of the loopback; {@code *} allows any
      * @param origins allowed origins of web pages, such as {@code https://example.org}; {@code *} allows any
-     * @param token bearer token that every call must have, if set
-     * @param operator bearer token that unsafe methods need, if set; these sign with the node's keys or change the node
-     * @param unsafe whether callers on other machines may run unsafe methods
+     * @param tokens the tokens that callers may send
+     * @param isPublic whether callers without a token may read and submit
+     * @param trustsLocal whether callers on this machine may do everything without a token; only for development chains
+     * @param tls supplies the certificate for each new connection, if the node serves TLS
      */
     public record Access(
-            Set<String> hosts, Set<String> origins, Optional<String> token, Optional<String> operator, boolean unsafe) {
-        /** Only this machine's own host names, no foreign web pages, no token. */
-        public static final Access LOCAL = new Access(Set.of(), Set.of(), Optional.empty(), Optional.empty(), false);
-
-        /**
-         * Copies the sets.
-         *
-         * @throws IllegalArgumentException if a token is an empty string
-         */
+            Set<String> hosts,
+            Set<String> origins,
+            Tokens tokens,
+            boolean isPublic,
+            boolean trustsLocal,
+            Optional<Supplier<SslContext>> tls) {
+        /** Copies the sets. */
         public Access {
             hosts = Set.copyOf(hosts);
             origins = Set.copyOf(origins);
-            if (token.equals(Optional.of("")) || operator.equals(Optional.of(""))) {
-                throw new IllegalArgumentException("the RPC token must not be empty");
-            }
         }
 
-        /** A copy that allows or forbids unsafe methods for callers on other machines. */
-        public Access withUnsafe(boolean other) {
-            return new Access(hosts, origins, token, operator, other);
+        /** As on a development chain: only this machine's own host names, no foreign web pages, no token needed. */
+        public static Access development() {
+            return new Access(Set.of(), Set.of(), Tokens.inMemory(), true, true, Optional.empty());
         }
 
-        /** A copy with this operator token. */
-        public Access withOperator(String secret) {
-            return new Access(hosts, origins, token, Optional.of(secret), unsafe);
+        /** As on other chains: every caller needs one of these tokens. */
+        public static Access requiring(Tokens tokens) {
+            return new Access(Set.of(), Set.of(), tokens, false, false, Optional.empty());
         }
 
-        @Override
-        public String toString() {
-            return "Access[hosts=" + hosts + ", origins=" + origins + ", token=" + (token.isPresent() ? "set" : "none")
-                    + ", operator=" + (operator.isPresent() ? "set" : "none") + ", unsafe=" + unsafe + "]";
+        /** A copy that also allows these host names and origins. */
+        public Access allowing(Set<String> otherHosts, Set<String> otherOrigins) {
+            return new Access(otherHosts, otherOrigins, tokens, isPublic, trustsLocal, tls);
+        }
+
+        /** A copy that lets callers without a token read and submit. */
+        public Access asPublic() {
+            return new Access(hosts, origins, tokens, true, trustsLocal, tls);
+        }
+
+        /** A copy that serves TLS. */
+        public Access withTls(Supplier<SslContext> certificate) {
+            return new Access(hosts, origins, tokens, isPublic, trustsLocal, Optional.of(certificate));
         }
     }
 }

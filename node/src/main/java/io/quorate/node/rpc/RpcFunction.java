@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ErrorCode;
 import java.lang.annotation.ElementType;
@@ -25,9 +26,9 @@ public @interface RpcFunction {
     /** Error codes that this method may return, besides those that any method may. */
     ErrorCode[] errors() default {};
 
-    /** Whether the method answers when a transaction that this node signs is final. Such a method is also unsafe. */
+    /** Whether the method answers when a transaction that this node signs is final. */
     boolean signed() default false;
 
-    /** Whether the method signs with this node's keys or changes the node, and so needs a trusted caller. Implied by {@link #signed}. */
-    boolean unsafe() default false;
+    /** The scope that a caller needs. A method that declares none is for administrators only. */
+    Scope scope() default Scope.ADMIN;
 }

@@ -44,7 +44,7 @@ public final class RpcFunctions {
                 result.schema().toSchema(),
                 Stream.concat(Stream.of(rpc.errors()), rpc.signed() ? SIGNED.stream() : Stream.empty())
                         .toList(),
-                rpc.unsafe() || rpc.signed(),
+                rpc.scope(),
                 arguments -> {
                     Stream<Object> values = members.stream().map(member -> member.read(arguments.values()));
                     boolean whole = members.size() < function.getParameterCount();

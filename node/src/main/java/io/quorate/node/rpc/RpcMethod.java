@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * @param description one or two sentences
  * @param result JSON schema of the result
  * @param errors error codes specific to this method, besides those in {@link #failures()}
- * @param unsafe whether it signs with this node's keys or changes the node, and so needs a trusted caller
+ * @param scope what a caller needs
  */
 public record RpcMethod(
         String name,
@@ -25,7 +26,7 @@ public record RpcMethod(
         List<Parameter> parameters,
         ObjectNode result,
         List<ErrorCode> errors,
-        boolean unsafe,
+        Scope scope,
         Handler handler) {
     /** Copies the lists. */
     public RpcMethod {
@@ -38,9 +39,7 @@ public record RpcMethod(
         ObjectNode method = Json.object().put("name", name).put("summary", description);
         ArrayNode tags = method.putArray("tags");
         tags.addObject().put("name", name.substring(0, Math.max(0, name.indexOf('.'))));
-        if (unsafe) {
-            tags.addObject().put("name", "unsafe");
-        }
+        tags.addObject().put("name", "scope:" + scope.label());
         if (name.indexOf('.') < 0) {
             tags.remove(0);
         }
@@ -61,8 +60,8 @@ public record RpcMethod(
         if (!parameters.isEmpty()) {
             all.add(ErrorCode.INVALID_PARAMS);
         }
-        if (unsafe) {
-            all.add(ErrorCode.UNSAFE_METHOD);
+        if (scope != Scope.READ) {
+            all.add(ErrorCode.PERMISSION_DENIED);
         }
         return all;
     }

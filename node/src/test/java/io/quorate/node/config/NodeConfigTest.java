@@ -192,17 +192,19 @@ class NodeConfigTest {
     @Test
     void rpcAccessIsConfigurable() {
         NodeConfig.Rpc closed = config(Map.of()).rpc();
-        assertThat(closed.tokenFile()).isEmpty();
+        assertThat(closed.tls()).isEmpty();
+ assertThat(closed.isPublic()).isFalse();
+ assertThat(closed.isExposed()).isFalse();
         assertThat(closed.hosts()).isEmpty();
         assertThat(closed.origins()).isEmpty();
         assertThat(closed.connections()).isEqualTo(1_000);
         NodeConfig.Rpc open = config(Map.of(
-                        "rpc-token-file", "/secret/token",
+                        "rpc-public", "true",
                         "rpc-hosts", "node.example,other.example",
                         "rpc-origins", "https://good.example",
                         "rpc-connections", "5"))
                 .rpc();
-        assertThat(open.tokenFile()).contains(Path.of("/secret/token"));
+        assertThat(open.isPublic()).isTrue();
         assertThat(open.hosts()).containsExactly("node.example", "other.example");
         assertThat(open.origins()).containsExactly("https://good.example");
         assertThat(open.connections()).isEqualTo(5);
@@ -212,16 +214,25 @@ class NodeConfigTest {
     void rpcIsServedOnLoopbackUnlessExternal() {
         assertThat(config(Map.of()).rpc().listen().getAddress().isLoopbackAddress())
                 .isTrue();
-        assertThat(config(Map.of()).rpc().methods()).isEqualTo(NodeConfig.RpcMethods.SAFE);
-        assertThat(config(Map.of("rpc-methods", "unsafe")).rpc().methods()).isEqualTo(NodeConfig.RpcMethods.UNSAFE);
-        assertThatThrownBy(() -> config(Map.of("rpc-methods", "auto")))
-                .hasMessage("--rpc-methods: \"auto\" is neither safe nor unsafe");
-        assertThat(config(Map.of("rpc-external", "true"))
+        assertThat(config(Map.of("rpc-external", "true", "rpc-behind-proxy", "true"))
                         .rpc()
                         .listen()
                         .getAddress()
                         .isAnyLocalAddress())
                 .isTrue();
+    }
+
+    @Test
+    void rpcBeyondLoopbackNeedsTlsOrTheWordThatAProxyProvidesIt() {
+        for (String isPublic : List.of("true", "false")) {
+            assertThatThrownBy(() -> config(Map.of("rpc-external", "true", "rpc-public", isPublic)))
+                    .hasMessageContainingAll("--rpc-external", "--rpc-tls-cert", "--rpc-behind-proxy");
+        }
+        assertThatThrownBy(() -> config(Map.of("rpc-tls-cert", "/cert.pem"))).hasMessageContaining("give both");
+        NodeConfig.Rpc served = config(Map.of("rpc-external", "true", "rpc-tls-cert", "/cert.pem", "rpc-tls-key", "/key.pem")).rpc();
+        assertThat(served.tls()).contains(new NodeConfig.Tls(Path.of("/cert.pem"), Path.of("/key.pem")));
+        assertThat(served.isExposed()).isTrue();
+        assertThat(config(Map.of("rpc-behind-proxy", "true")).rpc().isExposed()).isTrue();
     }
 
     @Test

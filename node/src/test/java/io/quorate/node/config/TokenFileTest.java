@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** operations.md, HTTP: optional bearer token. */
+/** rpc-access.md, Tokens: the file of a secret. */
 class TokenFileTest {
     @TempDir
     Path directory;
@@ -22,14 +22,16 @@ class TokenFileTest {
     }
 
     @Test
-    void aMissingFileIsCreatedReadableOnlyByItsOwner() throws IOException {
+    void aNewFileIsReadableOnlyByItsOwner() throws IOException {
         Path file = directory.resolve("new").resolve("token");
-        String token = TokenFile.readOrCreate(file);
+        String token = TokenFile.random();
+ TokenFile.create(file, token);
         assertThat(token).matches("[0-9a-f]{64}");
-        assertThat(TokenFile.readOrCreate(file)).isEqualTo(token);
+        assertThatThrownBy(() -> TokenFile.create(file, "other")).hasMessageContaining("exists already");
+ assertThat(TokenFile.read(file)).isEqualTo(token);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-        assertThat(TokenFile.readOrCreate(directory.resolve("other"))).isNotEqualTo(token);
+        assertThat(TokenFile.random()).isNotEqualTo(token);
     }
 
     @Test

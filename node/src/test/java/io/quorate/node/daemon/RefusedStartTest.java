@@ -91,11 +91,12 @@ class RefusedStartTest {
         "journal/current, signing journal",
         "db/CURRENT, the database",
         "keystore/account.json, key file",
-        "token, token file"
+        "tokens/ci.json, token file"
     })
     void forADamagedFile(String name, String reason) throws IOException {
-        Files.writeString(base().resolve(name), "damaged");
-        assertRefused(Map.of("rpc-token-file", base().resolve("token").toString()), reason);
+        Files.createDirectories(base().resolve("tokens"));
+ Files.writeString(base().resolve(name), "damaged");
+ assertRefused(Map.of(), reason);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,10 +40,10 @@ class AnonymousCallsTest {
             Transaction done = transaction(rpc, 0);
             assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
                     .isTrue();
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
-            Caller caller = Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0));
+            Caller caller = Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0));
 
             for (String call :
                     List.of(submit(done, 30_000), call("tx.wait", done.id().toString(), 30_000))) {
@@ -58,13 +59,13 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 1)) {
             Transaction pending = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
 
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     submit(pending, 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)));
 
             int waiting = rpc.node.waiting();
             rpc.node.seal(List.of(pending), List.of(new TransactionResult.Ok(pending.id(), List.of())));
@@ -79,7 +80,7 @@ class AnonymousCallsTest {
 
     @Test
     void callersWithoutATokenAddToTheChainNoFasterThanUntrustedPeers() {
-        RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
+        RpcConfig open = RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             assertThat(taken(rpc, 40, i -> "10.0.0." + i))
                     .as("one network: half the burst, of which it pays for the blocks too")
@@ -116,12 +117,12 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2)) {
             Transaction awaited = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.run(Origin.LOOPBACK, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
                     call("tx.wait", awaited.id().toString(), 30_000).getBytes(StandardCharsets.UTF_8),
-                    Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(1 << 20).share(0)));
+                    Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)));
 
             rpc.node.seal(
                     List.of(awaited), List.of(new TransactionResult.Ok(awaited.id(), List.of(new byte[100_000]))));
@@ -168,7 +169,7 @@ class AnonymousCallsTest {
 
     @Test
     void aNearlyFullDiskIsKeptForThisMachine() {
-        RpcConfig open = RpcHarness.defaults().withAccess(RpcConfig.Access.LOCAL.withOperator("secret"));
+        RpcConfig open = RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             rpc.node.fillDisk();
 

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -43,7 +44,7 @@ class ConsistentReadsTest {
 
     private void serve(Duration timeout) {
         RpcConfig config = RpcHarness.defaults().withCalls(new RpcConfig.Calls(100, 1, 16, 2, timeout, 1));
-        rpc = new JsonRpc(MethodsFixture.of(node, directory, workers, config), 100, () -> 0, () -> 1);
+        rpc = new JsonRpc(MethodsFixture.of(node, directory, workers, config), new Permissions(name -> name), 100, () -> 0, () -> 1);
     }
 
     @AfterEach
@@ -55,7 +56,7 @@ class ConsistentReadsTest {
         String body = "{'jsonrpc':'2.0','id':1,'method':'" + method + "','params':" + params + "}";
         return rpc.answer(
                         body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                        Caller.overHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(1 << 20).share(0)))
+                        Caller.overHttp(Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(1 << 20).share(0)))
                 .thenApply(bytes -> RpcHarness.parse(new String(bytes.orElseThrow(), StandardCharsets.UTF_8)));
     }
 

@@ -31,7 +31,7 @@ class DashboardHttpTest {
 
     private static RpcConfig guarded(String token) {
         return RpcHarness.defaults()
-                .withAccess(new RpcConfig.Access(Set.of(), Set.of(), Optional.of(token), Optional.empty(), false));
+                .withAccess(RpcHarness.requiring(token));
     }
 
     private static String bearer(String token) {

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
@@ -92,7 +93,7 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
             Peer lags = new Peer(() -> {});
             AtomicInteger before = new AtomicInteger();
             CountDownLatch notified = new CountDownLatch(1);
@@ -100,8 +101,8 @@ class FeedTest {
                 before.set(lags.accepted.get());
                 notified.countDown();
             });
-            Subscriber behind = feed.connect(lags, Origin.LOOPBACK, Optional.empty(), 1 << 20);
-            Subscriber live = feed.connect(lives, Origin.LOOPBACK, Optional.empty(), 1 << 20);
+            Subscriber behind = feed.connect(lags, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
+            Subscriber live = feed.connect(lives, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
             lives.unblocked.countDown();
 
             // The feed's thread is blocked in its first turn with one subscription. The others are added meanwhile.
@@ -126,10 +127,10 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
             Peer peer = new Peer(all::countDown);
             peer.unblocked.countDown();
-            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Optional.empty(), 1 << 20);
+            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
 
             for (int i = 0; i < subscriptions; i++) {
                 subscribe(rpc, subscriber, 1);
@@ -157,11 +158,11 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
             CountDownLatch notified = new CountDownLatch(1);
             Peer peer = new Peer(notified::countDown);
             peer.unblocked.countDown();
-            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Optional.empty(), 1 << 20);
+            Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
 
             subscribe(rpc, subscriber, "evidence", 1);
             assertThat(aTurn.await(1, TimeUnit.MINUTES)).isTrue();
@@ -182,14 +183,14 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(10).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), 1, () -> 0, () -> 1);
+                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
             Peer indebted = new Peer(() -> {});
             indebted.unblocked.countDown();
-            subscribe(rpc, feed.connect(indebted, eve, Optional.empty(), 1 << 20), 1);
+            subscribe(rpc, feed.connect(indebted, eve, Rights.DEVELOPER, 1 << 20), 1);
             for (int turn = 0; turn < 3; turn++) {
                 Peer other = new Peer(() -> {});
                 other.unblocked.countDown();
-                subscribe(rpc, feed.connect(other, Origin.LOOPBACK, Optional.empty(), 1 << 20), 1);
+                subscribe(rpc, feed.connect(other, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20), 1);
                 assertThat(other.started.await(1, TimeUnit.MINUTES)).isTrue();
             }
             assertThat(indebted.accepted).hasValue(0);

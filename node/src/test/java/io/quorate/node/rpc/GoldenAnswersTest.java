@@ -238,6 +238,10 @@ class GoldenAnswersTest {
     }
 
     private void operator() {
+        call("token.create", "['ci','" + "00".repeat(32) + "',['vote:a','submit']]");
+        call("token.list", "[]");
+        call("token.revoke", "['ci']");
+        call("token.revoke", "['ci']");
         call("net.peers", "[]");
         call("net.addPeer", "['/ip4/127.0.0.1/tcp/30333/p2p/" + PEER + "']");
         call("net.ban", "{'peer':'" + PEER + "','seconds':60}");

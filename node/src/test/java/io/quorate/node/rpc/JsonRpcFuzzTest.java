@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -94,7 +95,7 @@ class JsonRpcFuzzTest {
     void everyMutatedBodyGetsAJsonRpcResponse() {
         FakeNode node = new FakeNode();
         Workers workers = new Workers(1, 1);
-        JsonRpc rpc = new JsonRpc(MethodsFixture.of(node, directory, workers), 100, () -> 0, () -> 1);
+        JsonRpc rpc = new JsonRpc(MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
         node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {
@@ -103,7 +104,7 @@ class JsonRpcFuzzTest {
                 Optional<byte[]> answer = rpc.answer(
                                 body,
                                 Caller.overHttp(
-                                        Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
+                                        Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
                         .join();
                 if (answer.isPresent()) {
                     JsonNode json = RpcHarness.parse(new String(answer.get(), StandardCharsets.UTF_8));

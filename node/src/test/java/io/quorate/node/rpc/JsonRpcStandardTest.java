@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -60,8 +62,7 @@ class JsonRpcStandardTest {
                     }),
                     method("overflow", List.of(), values -> {
                         throw new StackOverflowError("on purpose");
-                    })),
-            100,
+                    })), new Permissions(name -> name), 100,
             () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10,
             () -> shedding);
 
@@ -71,8 +72,7 @@ class JsonRpcStandardTest {
                 "",
                 parameters,
                 Json.object(),
-                List.of(),
-                false,
+                List.of(), Scope.READ,
                 arguments ->
                         CompletableFuture.completedFuture(new RpcAnswer.Result<>(result.apply(arguments.values()))));
     }
@@ -98,7 +98,7 @@ class JsonRpcStandardTest {
     private Optional<JsonNode> answer(String body) {
         return rpc.answer(
                         body.getBytes(StandardCharsets.UTF_8),
-                        Caller.overHttp(Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
+                        Caller.overHttp(Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
                 .join()
                 .map(bytes -> RpcHarness.parse(new String(bytes, StandardCharsets.UTF_8)));
     }
@@ -247,7 +247,7 @@ class JsonRpcStandardTest {
                     rpc.answer(
                                     body.getBytes(StandardCharsets.UTF_8),
                                     Caller.overHttp(
-                                            Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
+                                            Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
                             .join()
                             .orElseThrow(),
                     StandardCharsets.UTF_8);
@@ -374,7 +374,7 @@ class JsonRpcStandardTest {
                 rpc.answer(
                                 body,
                                 Caller.overHttp(
-                                        Origin.LOOPBACK, Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0)))
+                                        Origin.LOOPBACK, Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0)))
                         .join()
                         .orElseThrow(),
                 StandardCharsets.UTF_8));
@@ -399,7 +399,7 @@ class JsonRpcStandardTest {
     void aBatchOfAnotherMachineEndsWhenItsTimeIsUp() {
         String batch = Collections.nCopies(100, "{\"jsonrpc\": \"2.0\", \"method\": \"update\", \"id\": 1}")
                 .toString();
-        Caller remote = Caller.overHttp(Origin.named("far"), Optional.empty(), new ByteBudget(Long.MAX_VALUE).share(0));
+        Caller remote = Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(Long.MAX_VALUE).share(0));
 
         byte[] answers = rpc.answer(batch.getBytes(StandardCharsets.UTF_8), remote)
                 .join()

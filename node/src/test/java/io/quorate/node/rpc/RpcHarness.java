@@ -1,5 +1,7 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.server.TokenMethods;
+import io.quorate.node.rpc.access.Tokens;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -88,12 +90,18 @@ public final class RpcHarness implements AutoCloseable {
         all.addAll(RpcFunctions.of(new SubscriptionMethods(
                         new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks()))))
                 .toList());
-        return Discovery.withDiscovery(all, "test").stream()
+        all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock())).toList());
+ return Discovery.withDiscovery(all, "test").stream()
                 .collect(Collectors.toMap(RpcMethod::name, Function.identity()));
     }
 
     static RpcConfig defaults() {
         return RpcConfig.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    /** As on a chain that is not for development, with this secret as the operator's token. */
+    static RpcConfig.Access requiring(String secret) {
+        return RpcConfig.Access.requiring(Tokens.inMemory().withOperator(secret));
     }
 
     /** Limits with another timeout for finality. */

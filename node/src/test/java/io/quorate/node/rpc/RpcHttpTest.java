@@ -166,7 +166,7 @@ class RpcHttpTest {
     @Test
     void aConfiguredNameIsServed() {
         RpcConfig.Access access =
-                new RpcConfig.Access(Set.of("node.example"), Set.of(), Optional.empty(), Optional.empty(), false);
+                RpcConfig.Access.development().allowing(Set.of("node.example"), Set.of());
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.raw(post("node.example:9944", "", HEAD))).contains("HTTP/1.1 200 OK");
             assertThat(rpc.raw(post("other.example", "", HEAD))).contains("HTTP/1.1 403 Forbidden");
@@ -195,8 +195,7 @@ class RpcHttpTest {
 
     @Test
     void aConfiguredOriginMayCall() {
-        RpcConfig.Access access = new RpcConfig.Access(
-                Set.of(), Set.of("https://good.example"), Optional.empty(), Optional.empty(), false);
+        RpcConfig.Access access = RpcConfig.Access.development().allowing(Set.of(), Set.of("https://good.example"));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             HttpResponse<String> preflight = rpc.send(rpc.request("/")
                     .method("OPTIONS", BodyPublishers.noBody())
@@ -215,9 +214,13 @@ class RpcHttpTest {
     @Test
     void aConfiguredTokenIsRequired() {
         RpcConfig.Access access =
-                new RpcConfig.Access(Set.of(), Set.of(), Optional.of("secret"), Optional.empty(), false);
+                RpcHarness.requiring("secret");
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.post(HEAD).statusCode()).isEqualTo(401);
+ assertThat(rpc.post(HEAD).body()).startsWith("a bearer token is required");
+ HttpRequest outdated = rpc.request("/").header("Authorization", "Bearer old").POST(BodyPublishers.ofString(HEAD)).build();
+ assertThat(rpc.send(outdated).body()).startsWith("invalid token");
+ assertThat(rpc.get("/health").body()).doesNotContain("height");
             assertThat(rpc.raw(post("localhost", "Authorization: Bearer wrong\r\n", HEAD)))
                     .contains("HTTP/1.1 401 Unauthorized");
             assertThat(rpc.raw(post("localhost", "Authorization: Bearer secret\r\n", HEAD)))
@@ -229,8 +232,7 @@ class RpcHttpTest {
 
     @Test
     void anAllowedWebPageCanReadTheErrorForAMissingToken() {
-        RpcConfig.Access access = new RpcConfig.Access(
-                Set.of(), Set.of("https://good.example"), Optional.of("secret"), Optional.empty(), false);
+        RpcConfig.Access access = RpcHarness.requiring("secret").allowing(Set.of(), Set.of("https://good.example"));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             HttpResponse<String> call = rpc.send(rpc.request("/")
                     .POST(BodyPublishers.ofString(HEAD))
@@ -347,11 +349,11 @@ class RpcHttpTest {
         }
     }
 
-    /** operations.md, HTTP: even if all host names are allowed, DNS rebinding does not give access to unsafe methods. */
+    /** operations.md, HTTP: even if all host names are allowed, DNS rebinding does not give access to admin methods. */
     @Test
-    void dnsRebindingDoesNotAllowUnsafeMethods() {
+    void dnsRebindingDoesNotAllowAdminMethods() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
-        RpcConfig.Access any = new RpcConfig.Access(Set.of("*"), Set.of(), Optional.empty(), Optional.empty(), false);
+        RpcConfig.Access any = RpcConfig.Access.development().allowing(Set.of("*"), Set.of());
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(any)).withLedger()) {
             for (String origin : List.of("", "Origin: http://evil.example\r\n")) {
                 assertThat(rpc.raw(post("evil.example", origin, HEAD))).contains("HTTP/1.1 200 OK");
@@ -364,9 +366,9 @@ class RpcHttpTest {
 
     /** operations.md, HTTP: except on development chains, a call from this machine is no proof of the operator. */
     @Test
-    void unsafeMethodsNeedTheOperatorToken() {
+    void adminMethodsNeedTheOperatorToken() {
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
-        RpcConfig.Access real = RpcConfig.Access.LOCAL.withOperator("secret");
+        RpcConfig.Access real = RpcHarness.requiring("secret").asPublic();
         assertThat(real.toString()).doesNotContain("secret");
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(real)).withLedger()) {
             assertThat(rpc.result("chain.head", "[]").has("height")).isTrue();
@@ -444,11 +446,11 @@ class RpcHttpTest {
 
     /** operations.md, HTTP: a browser on this machine connects over the loopback, even for foreign web pages. */
     @Test
-    void anAllowedForeignWebPageMayNotRunUnsafeMethods() {
+    void anAllowedForeignWebPageNeedsATokenForAdminMethods() {
         String elsewhere = "https://good.example";
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
         RpcConfig.Access access =
-                new RpcConfig.Access(Set.of(), Set.of(elsewhere), Optional.empty(), Optional.empty(), false);
+                RpcConfig.Access.development().allowing(Set.of(), Set.of(elsewhere));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access)).withLedger()) {
             assertThat(from(rpc, elsewhere, put).at("/error/code").intValue()).isEqualTo(-32007);
             assertThat(from(rpc, elsewhere, HEAD).has("result")).isTrue();
@@ -458,13 +460,18 @@ class RpcHttpTest {
                 assertThat(socket.call("chain.head", "[]").has("result")).isTrue();
             }
             assertThat(rpc.node.submitted()).isEmpty();
-            // The node's own dashboard may run unsafe methods, like its command line.
+            // The node's own dashboard may run admin methods, like its command line.
             String own = "http://127.0.0.1:" + rpc.server.address().getPort();
             assertThat(from(rpc, own, put).has("result")).isTrue();
         }
-        try (RpcHarness rpc =
-                new RpcHarness(directory, RpcHarness.defaults().withAccess(access.withUnsafe(true))).withLedger()) {
-            assertThat(from(rpc, elsewhere, put).has("result")).isTrue();
+        RpcConfig.Access guarded = RpcHarness.requiring("secret").allowing(Set.of(), Set.of(elsewhere));
+        try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(guarded)).withLedger()) {
+            HttpRequest authenticated = rpc.request("/")
+                    .header("Origin", elsewhere)
+                    .header("Authorization", "Bearer secret")
+                    .POST(BodyPublishers.ofString(put))
+                    .build();
+            assertThat(RpcHarness.parse(rpc.send(authenticated).body()).has("result")).isTrue();
         }
     }
 
@@ -478,7 +485,7 @@ class RpcHttpTest {
 
     /** operations.md, HTTP: a proxy on this machine connects over the loopback, even for remote callers. */
     @Test
-    void callsThroughALocalProxyMayNotRunUnsafeMethods() {
+    void callsThroughALocalProxyMayNotRunAdminMethods() {
         try (RpcHarness rpc = new RpcHarness(directory).withLedger()) {
             String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
             for (String header : List.of("X-Forwarded-For", "Forwarded", "X-Real-IP", "Via")) {

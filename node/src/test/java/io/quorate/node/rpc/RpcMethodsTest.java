@@ -1,5 +1,6 @@
 package io.quorate.node.rpc;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -297,11 +298,11 @@ class RpcMethodsTest {
                 .isEqualTo("decision");
     }
 
-    /** operations.md, HTTP: unsafe methods. */
+    /** rpc-access.md, Scopes. */
     @Test
-    void onlyTrustedCallersMayRunUnsafeMethods() {
+    void thePublicMayNeitherUseTheNodesKeysNorChangeIt() {
         Workers workers = new Workers(1, 1);
-        JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), 100, () -> 0, () -> 1);
+        JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",
@@ -329,7 +330,7 @@ class RpcMethodsTest {
                         body.getBytes(StandardCharsets.UTF_8),
                         Caller.overHttp(
                                 Origin.LOOPBACK,
-                                trusted ? Optional.empty() : Optional.of("not you"),
+                                trusted ? Rights.DEVELOPER : Rights.PUBLIC,
                                 new ByteBudget(Long.MAX_VALUE).share(0)))
                 .join()
                 .orElseThrow();

@@ -472,7 +472,7 @@ class SubscriptionTest {
     @Test
     void webSocketsNeedTheTokenToo() {
         RpcConfig.Access access =
-                new RpcConfig.Access(Set.of(), Set.of(), Optional.of("secret"), Optional.empty(), false);
+                RpcHarness.requiring("secret");
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.raw(upgrade("localhost", ""))).contains("HTTP/1.1 401 Unauthorized");
             assertThatThrownBy(() -> new TestSocket(rpc.server.address())).hasMessageContaining("Handshake");

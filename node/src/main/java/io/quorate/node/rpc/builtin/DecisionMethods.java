@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.DecisionJson;
@@ -105,7 +106,7 @@ final class DecisionMethods {
 
     private record Group(@Values(min = 1) List<InstanceId> instances) {}
 
-    @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true)
+    @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
     @Doc("Opens a decision with explicit rules, signed by this node's account; returns the decision.")
     CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
         if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
@@ -169,10 +170,9 @@ final class DecisionMethods {
         }
     }
 
-    @RpcFunction(
-            value = "system.quorum.commit",
+    @RpcFunction(value = "system.quorum.commit",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
-            signed = true)
+            signed = true, scope = Scope.VOTE)
     @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for"
             + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
             + " the commit deadline has passed.")
@@ -189,8 +189,7 @@ final class DecisionMethods {
                 .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
 
-    @RpcFunction(
-            value = "system.quorum.reveal",
+    @RpcFunction(value = "system.quorum.reveal",
             errors = {
                 ErrorCode.RATE_LIMITED,
                 ErrorCode.NO_INSTANCE_KEY,
@@ -198,7 +197,7 @@ final class DecisionMethods {
                 ErrorCode.NOT_FOUND,
                 ErrorCode.TOO_EARLY
             },
-            signed = true)
+            signed = true, scope = Scope.VOTE)
     @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
             + " until a block at or after the commit deadline is final.")
     CompletableFuture<RpcAnswer<Changed>> reveal(

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -38,7 +39,7 @@ final class RegisterMethods {
         this.calls = calls;
     }
 
-    @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true)
+    @RpcFunction(value = "system.register", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
     @Doc("Registers an instance under a key that this node creates for it. Idempotent.")
     CompletableFuture<RpcAnswer<Registered>> register(
             @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId, Arguments call)

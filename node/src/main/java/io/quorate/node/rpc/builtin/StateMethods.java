@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.DecisionJson;
@@ -36,9 +37,8 @@ final class StateMethods {
         this.reads = reads;
     }
 
-    @RpcFunction(
-            value = "system.get_state",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @RpcFunction(value = "system.get_state",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
     @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
             + " ledger.")
     CompletableFuture<RpcAnswer<State>> state(

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -40,9 +41,8 @@ final class ValueMethods {
         this.calls = calls;
     }
 
-    @RpcFunction(
-            value = "kv.get",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @RpcFunction(value = "kv.get",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
     @Doc("The value of a key.")
     CompletableFuture<RpcAnswer<Value>> get(
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
@@ -65,7 +65,7 @@ final class ValueMethods {
         }
     }
 
-    @RpcFunction(value = "kv.put", signed = true)
+    @RpcFunction(value = "kv.put", signed = true, scope = Scope.ADMIN)
     @Doc("Sets the value of a key, signed by this node's account; the first writer of a key owns it.")
     CompletableFuture<RpcAnswer<Written>> put(
             @Doc(KEY) @Values(min = 1, max = 256) String key,

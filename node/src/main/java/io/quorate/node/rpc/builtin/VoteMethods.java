@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.builtin;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -65,10 +66,9 @@ final class VoteMethods {
                     fallback = "that of the existing decision, otherwise " + Rules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances) {}
 
-    @RpcFunction(
-            value = "system.quorum.vote",
+    @RpcFunction(value = "system.quorum.vote",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
-            signed = true)
+            signed = true, scope = Scope.VOTE)
     @Doc("Casts an instance's vote on a decision, signed with the key that this node created for it.")
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
         return calls.send(List.of(prepare(ballot)))
@@ -77,7 +77,7 @@ final class VoteMethods {
                         : SignedCalls.answer(outcomes.get(0), VoteMethods::votedOf));
     }
 
-    @RpcFunction(value = "system.batch.process", unsafe = true)
+    @RpcFunction(value = "system.batch.process", scope = Scope.VOTE)
     @Doc("Casts several votes at the same time, in one block where they fit; each succeeds or fails"
             + " independently.")
     CompletableFuture<RpcAnswer<BatchResult>> batch(

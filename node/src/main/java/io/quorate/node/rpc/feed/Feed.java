@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
@@ -113,11 +114,11 @@ public final class Feed implements AutoCloseable {
      * Adds a connection that may subscribe.
      *
      * @param from address range of the client, which is charged for the work
-     * @param denialReason why the client may not run unsafe methods; empty if it may
+     * @param rights why the client may not run unsafe methods; empty if it may
      * @param maxResponseBytes maximum length of a response
      */
-    public Subscriber connect(SocketPeer peer, Origin from, Optional<String> denialReason, int maxResponseBytes) {
-        return new Subscriber(peer, from, denialReason, maxResponseBytes, this);
+    public Subscriber connect(SocketPeer peer, Origin from, Rights rights, int maxResponseBytes) {
+        return new Subscriber(peer, from, rights, maxResponseBytes, this);
     }
 
     /** Schedules a turn, since there may be something to send. Returns at once. */

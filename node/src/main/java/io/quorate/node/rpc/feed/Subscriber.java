@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.memory.ByteBudget;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public final class Subscriber {
     private final SocketPeer peer;
     private final Origin from;
-    private final Optional<String> denialReason;
+    private final Rights rights;
     private final int maxResponseBytes;
     private final Feed feed;
     /** Subscriptions whose {@code subscribe} response is not sent yet. Notifications must come after it. */
@@ -29,10 +30,10 @@ public final class Subscriber {
     /** When the queue became full, by the feed's clock. Used by the feed's thread only. */
     private Optional<Long> fullSinceNanos = Optional.empty();
 
-    Subscriber(SocketPeer peer, Origin from, Optional<String> denialReason, int maxResponseBytes, Feed feed) {
+    Subscriber(SocketPeer peer, Origin from, Rights rights, int maxResponseBytes, Feed feed) {
         this.peer = peer;
         this.from = from;
-        this.denialReason = denialReason;
+        this.rights = rights;
         this.maxResponseBytes = maxResponseBytes;
         this.feed = feed;
     }
@@ -60,8 +61,8 @@ public final class Subscriber {
         }
 
         @Override
-        public Optional<String> denialReason() {
-            return denialReason;
+        public Rights rights() {
+            return rights;
         }
 
         @Override

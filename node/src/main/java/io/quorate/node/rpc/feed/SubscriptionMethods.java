@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
@@ -36,9 +37,8 @@ public final class SubscriptionMethods {
     private record Unsubscribed(
             @Doc("false if there was no such subscription") boolean unsubscribed) {}
 
-    @RpcFunction(
-            value = "subscribe",
-            errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS})
+    @RpcFunction(value = "subscribe",
+            errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS}, scope = Scope.READ)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
             + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe"
             + " from the last height received.")
@@ -122,7 +122,7 @@ public final class SubscriptionMethods {
         };
     }
 
-    @RpcFunction(value = "unsubscribe", errors = ErrorCode.NO_SOCKET)
+    @RpcFunction(value = "unsubscribe", errors = ErrorCode.NO_SOCKET, scope = Scope.READ)
     @Doc("WebSocket only. Cancels a subscription of this connection.")
     Unsubscribed unsubscribe(@Doc("its id") @Values(min = 1, max = 20) String subscription, Arguments call)
             throws RpcException {

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
@@ -32,7 +33,7 @@ final class ArchiveMethods {
         this.node = node;
     }
 
-    @RpcFunction(value = "chain.epoch", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(value = "chain.epoch", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("The start of an epoch: the block it follows, and its validator set.")
     FirstBlock epoch(@Doc("the epoch, from 1") @Values(min = 1) Epoch epoch) throws RpcException {
         EpochStart start = node.blocks()
@@ -51,7 +52,7 @@ final class ArchiveMethods {
                         .map(finalization -> Bytes.of(StoredForms.encode(finalization))));
     }
 
-    @RpcFunction("consensus.certificates")
+    @RpcFunction(value = "consensus.certificates", scope = Scope.READ)
     @Doc("The certificates of all kinds that this node has stored for the last 24 hours of block time, starting"
             + " with a given round. Used by quorate forensics.")
     Certificates certificates(

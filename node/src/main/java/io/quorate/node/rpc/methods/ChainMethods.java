@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
@@ -37,7 +38,7 @@ final class ChainMethods {
         this.node = node;
     }
 
-    @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(value = "chain.head", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("The header of the highest finalized block, and the lowest height from which all blocks are stored.")
     Head head() throws RpcException {
         return new Head(
@@ -45,7 +46,7 @@ final class ChainMethods {
                 node.blocks().oldest());
     }
 
-    @RpcFunction(value = "chain.block", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(value = "chain.block", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("A finalized block, by its height or its id (exactly one of them).")
     BlockPage block(
             @Doc("the block's height, from 0") @Values(min = 0) Optional<Height> height,
@@ -103,7 +104,7 @@ final class ChainMethods {
                 : "no finalized block at height " + height + "; the head is at " + node.durable();
     }
 
-    @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND)
+    @RpcFunction(value = "chain.certificate", errors = ErrorCode.NOT_FOUND, scope = Scope.READ)
     @Doc("The certificate that proves a block final: its own finalization, or else that of its next certified"
             + " descendant. By the block's height or its id (exactly one of them).")
     Finalization certificate(

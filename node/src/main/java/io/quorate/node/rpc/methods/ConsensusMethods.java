@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.EqualVotes;
@@ -38,7 +39,7 @@ final class ConsensusMethods {
         this.names = names;
     }
 
-    @RpcFunction("consensus.state")
+    @RpcFunction(value = "consensus.state", scope = Scope.READ)
     @Doc("The state of consensus: the current round, the validators that have voted in it, and what it waits for.")
     ConsensusReport state() {
         ReplicaSnapshot snapshot = node.consensus();
@@ -93,7 +94,7 @@ final class ConsensusMethods {
                         .toList());
     }
 
-    @RpcFunction("consensus.validators")
+    @RpcFunction(value = "consensus.validators", scope = Scope.READ)
     @Doc("The validator set of the current epoch, with the stake and status of its members.")
     Validators validators() {
         ReplicaSnapshot snapshot = node.consensus();

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.Faults;
@@ -32,7 +33,7 @@ final class EvidenceMethods {
         this.names = names;
     }
 
-    @RpcFunction("consensus.evidence")
+    @RpcFunction(value = "consensus.evidence", scope = Scope.READ)
     @Doc("Evidence of validator misbehaviour that is not on chain yet, and the penalties on chain.")
     Faults evidence(
             @Doc("the first penalty to list, newest first") @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")

@@ -29,8 +29,8 @@ public final class Methods {
     public static List<RpcMethod> of(
             NodeService node, Signer account, ModuleRpc builtIn, Workers workers, RpcConfig config, Clocks clocks) {
         Duration timeout = config.calls().finality();
-        // There is an operator's token exactly if the chain has real keys and other callers need no token.
-        Optional<SubmissionPace> pace = config.access().operator().map(token -> new SubmissionPace(clocks.nanos()));
+        Optional<SubmissionPace> pace =
+                config.access().trustsLocal() ? Optional.empty() : Optional.of(new SubmissionPace(clocks.nanos()));
         int waiting = config.calls().waiting();
         ThrottledCalls resumed = new ThrottledCalls(workers, new WorkBudget(clocks, node::shedding));
         TransactionSubmitter submitter = new TransactionSubmitter(node, workers, clocks, waiting, resumed, pace);

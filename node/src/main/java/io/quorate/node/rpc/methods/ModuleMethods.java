@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -32,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The methods {@code module.*}: calls and queries of any module, in Protobuf's JSON mapping. */
 record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedCalls calls) {
-    @RpcFunction("module.list")
+    @RpcFunction(value = "module.list", scope = Scope.READ)
     @Doc("The modules of the chain, with their schemas.")
     ModuleAnswers.Modules list() {
         return new ModuleAnswers.Modules(node.chain().schemas().all().stream()
@@ -44,7 +45,7 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
                 .toList());
     }
 
-    @RpcFunction(value = "module.call", signed = true)
+    @RpcFunction(value = "module.call", signed = true, scope = Scope.ADMIN)
     @Doc("Calls a module, signed by this node's account, and returns when the call is final.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Called>> call(
             @Doc("the module's name") String module, @Doc("its call message") JsonNode call) throws RpcException {
@@ -69,9 +70,8 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
                         account.publicKey().address()));
     }
 
-    @RpcFunction(
-            value = "module.query",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @RpcFunction(value = "module.query",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
     @Doc("Queries a module on final state. If it rejects the query, the error is NOT_FOUND, with its code as data.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Answered>> query(
             @Doc("the module's name") String module,

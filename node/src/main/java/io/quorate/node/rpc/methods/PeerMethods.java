@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.NodeAnswers.Added;
@@ -32,7 +33,7 @@ final class PeerMethods {
         this.workers = workers;
     }
 
-    @RpcFunction(value = "net.addPeer", unsafe = true)
+    @RpcFunction(value = "net.addPeer", scope = Scope.ADMIN)
     @Doc("Adds a persistent peer, which this node reconnects to until it stops.")
     CompletableFuture<RpcAnswer<Added>> addPeer(
             @Doc("the peer's address, like /ip4/127.0.0.1/tcp/30333/p2p/PEER_ID") @Values(min = 1, max = 512)
@@ -45,7 +46,7 @@ final class PeerMethods {
                 .thenApplyAsync(added -> new RpcAnswer.Result<>(new Added(added, peer)), workers::finish);
     }
 
-    @RpcFunction(value = "net.ban", unsafe = true)
+    @RpcFunction(value = "net.ban", scope = Scope.ADMIN)
     @Doc("Disconnects a peer and refuses its connections for a time; reserved peers are never banned.")
     Banned ban(
             @Doc("its peer id") @Values(min = 1, max = 64) String peer,
@@ -55,7 +56,7 @@ final class PeerMethods {
         return new Banned(node.ban(id, Duration.ofSeconds(seconds)), id);
     }
 
-    @RpcFunction("net.peers")
+    @RpcFunction(value = "net.peers", scope = Scope.READ)
     @Doc("The connected peers.")
     Peers peers() {
         List<Peer> peers = node.peers().stream().map(PeerMethods::peerOf).toList();

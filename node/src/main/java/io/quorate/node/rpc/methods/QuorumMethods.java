@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
@@ -42,7 +43,7 @@ final class QuorumMethods {
         this.clock = clock;
     }
 
-    @RpcFunction("consensus.quorum")
+    @RpcFunction(value = "consensus.quorum", scope = Scope.READ)
     @Doc("The quorum calculator: for a number of nodes with equal power, how many make a quorum and how many may fail.")
     Quorums quorum(
             @Doc("number of nodes")
@@ -62,7 +63,7 @@ final class QuorumMethods {
                 snapshot.viewTimer().toMillis());
     }
 
-    @RpcFunction("consensus.health")
+    @RpcFunction(value = "consensus.health", scope = Scope.READ)
     @Doc("Whether blocks are being finalized; if not, what the node is waiting for, and which validators are"
             + " disconnected, are not voting or have clock skew.")
     Health health() {

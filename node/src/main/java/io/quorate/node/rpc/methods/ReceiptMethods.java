@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -54,9 +55,8 @@ final class ReceiptMethods {
         this.permits = new Semaphore(maxConcurrent);
     }
 
-    @RpcFunction(
-            value = "chain.receipt",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @RpcFunction(value = "chain.receipt",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
             + " absence of a decision or key, the result of a final transaction or, given its expiry, that a"
             + " transaction never executed. Specify exactly one of decision, key and tx.")
@@ -212,9 +212,8 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    @RpcFunction(
-            value = "kv.prove",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE})
+    @RpcFunction(value = "kv.prove",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
     @Doc("Proves the entry of a key, or that there is none, against the state root in a final block's header."
             + " chain.receipt also proves that the header is final.")
     CompletableFuture<RpcAnswer<KeyProof>> prove(

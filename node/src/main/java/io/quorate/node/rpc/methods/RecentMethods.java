@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BlockLine;
@@ -27,7 +28,7 @@ final class RecentMethods {
         this.clock = clock;
     }
 
-    @RpcFunction("consensus.recent")
+    @RpcFunction(value = "consensus.recent", scope = Scope.READ)
     @Doc("Recent events by this node's clock: the blocks that became final, and the last rounds with their votes in"
             + " order of arrival. Other nodes may have seen another order.")
     Recent recent(

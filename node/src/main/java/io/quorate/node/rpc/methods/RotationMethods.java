@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.NodeAnswers.Rotated;
@@ -31,7 +32,7 @@ final class RotationMethods {
         this.calls = calls;
     }
 
-    @RpcFunction(value = "node.rotateKey", signed = true)
+    @RpcFunction(value = "node.rotateKey", signed = true, scope = Scope.ADMIN)
     @Doc("Rotates this validator's consensus key, effective from the next epoch. The node generates and"
             + " stores the new key.")
     CompletableFuture<RpcAnswer<Rotated>> rotateKey() throws RpcException {

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -32,7 +33,7 @@ final class StorageMethods {
         this.workers = workers;
     }
 
-    @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
+    @RpcFunction(value = "node.snapshot", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
     @Doc("Copies the chain and its state on this node's disk while the node keeps running. The copy is a base path"
             + " to start another node from; it has no keys and no signing journal. The newest " + Snapshots.KEPT
             + " are kept.")
@@ -40,7 +41,7 @@ final class StorageMethods {
         return answer(node.takeSnapshot(), StorageMethods::snapshotOf);
     }
 
-    @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, unsafe = true)
+    @RpcFunction(value = "node.prune", errors = ErrorCode.STORAGE_FAILED, scope = Scope.ADMIN)
     @Doc("Prunes old blocks from this node's disk, with their transactions and results. The state stays, and"
             + " so does each epoch's last block, so that receipts of the current state still verify from genesis."
             + " Call it again while more is true.")

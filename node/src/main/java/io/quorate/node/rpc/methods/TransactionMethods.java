@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
@@ -65,9 +66,8 @@ final class TransactionMethods {
         this.lookup = lookup;
     }
 
-    @RpcFunction(
-            value = "tx.submit",
-            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE})
+    @RpcFunction(value = "tx.submit",
+            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE}, scope = Scope.SUBMIT)
     @Doc("Submits a signed transaction and returns its status: immediately or, with waitMillis, after"
             + " execution or the timeout. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(
@@ -119,7 +119,7 @@ final class TransactionMethods {
                 : answer(reportOf(id, TransactionLookup.pending(expiry), Optional.empty()));
     }
 
-    @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE)
+    @RpcFunction(value = "tx.wait", errors = ErrorCode.STALE, scope = Scope.READ)
     @Doc("Like tx.get, but if the transaction may still execute, waits for its execution or the timeout.")
     CompletableFuture<RpcAnswer<Report>> await(
             @Doc(ID) TransactionId id,
@@ -150,7 +150,7 @@ final class TransactionMethods {
         });
     }
 
-    @RpcFunction(value = "tx.get", errors = ErrorCode.STALE)
+    @RpcFunction(value = "tx.get", errors = ErrorCode.STALE, scope = Scope.READ)
     @Doc(
             "The status of a transaction: executed, with its block and receipt if the node has them; pending; expired; or unknown.")
     CompletableFuture<RpcAnswer<Report>> get(

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.methods;
 
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
@@ -130,7 +131,7 @@ final class TransactionSubmitter {
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
     void admit(Caller caller, Transaction transaction) throws RpcException {
-        if (pace.isPresent() && caller.denialReason().isPresent()) {
+        if (pace.isPresent() && (caller.rights().token().isEmpty() || !caller.rights().has(Scope.SUBMIT))) {
             admitUntrusted(pace.get(), caller.from(), transaction);
         }
     }
@@ -151,8 +152,7 @@ final class TransactionSubmitter {
                 now.epoch().set())) {
             throw RpcError.of(
                             ErrorCode.OVERLOADED,
-                            "rate limit exceeded for remote transactions on a node without"
-                                    + " --rpc-token-file: retry in a few seconds")
+                            "rate limit exceeded for remote transactions without a token that may submit: retry in a few seconds")
                     .asException();
         }
     }

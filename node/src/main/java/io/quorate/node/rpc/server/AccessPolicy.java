@@ -1,5 +1,7 @@
 package io.quorate.node.rpc.server;
 
+import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.access.Rights;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -20,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides which requests are served and which callers may run unsafe methods (operations.md, HTTP). The check of the Host header
+ * Decides which requests are served and with which rights (rpc-access.md, Who may call). The check of the Host header
  * ({@link HostNames}) stops DNS rebinding. The check of the Origin header stops requests that browsers send across sites without
  * a preflight.
  */
@@ -32,6 +34,7 @@ final class AccessPolicy {
     private static final Origin PROXY = Origin.named("proxy");
 
     private static final String ANY = "*";
+    private static final String SCHEME = "Bearer ";
     private static final String BEARER = "bearer.";
 
     private final RpcConfig.Access access;
@@ -42,8 +45,8 @@ final class AccessPolicy {
         this.hosts = new HostNames(access.hosts());
     }
 
-    /** The error response if the request is refused, else empty. */
-    Optional<HttpAnswer> refuse(HttpHead head, boolean needsToken) {
+    /** The error response if the request is for another host or from a foreign web page, else empty. */
+    Optional<HttpAnswer> refuse(HttpHead head) {
         if (!hosts.allow(head)) {
             return Optional.of(HttpAnswer.text(
                     HttpResponseStatus.FORBIDDEN,
@@ -53,46 +56,47 @@ final class AccessPolicy {
             return Optional.of(
                     HttpAnswer.text(HttpResponseStatus.FORBIDDEN, "origin not allowed: allow it with --rpc-origins"));
         }
-        if (needsToken
-                && access.token().isPresent()
-                && !hasToken(head, access.token().get())) {
-            return Optional.of(HttpAnswer.text(HttpResponseStatus.UNAUTHORIZED, "a bearer token is required")
-                    .with("WWW-Authenticate", "Bearer"));
-        }
         return Optional.empty();
     }
 
+    /** An authenticated caller, or one that needs no token. */
+    record Identity(Rights rights, Optional<Tokens.Entry> token) {}
+
     /**
-     * Why the caller may not run unsafe methods, and what to do about it; empty if it may.
+     * Identifies the caller; empty if it may not call.
      *
-     * <p>A request over the loopback is not proof of the operator: it may come from another user of this machine, a proxy, a
-     * service tricked into making the request, or a foreign web page in a browser. So the operator has to send a token. On
-     * development chains, whose keys are public, no token is set and the checks of the headers are enough.
+     * <p>A request over the loopback proves nothing: it may come from another user of this machine, a proxy, a service
+     * tricked into making the request, or a foreign web page. So only development chains, whose keys are public, look at
+     * addresses and headers. They also ignore an invalid token, which commands may have kept from another node.
      */
-    Optional<String> denialReason(HttpHead head) {
-        boolean isLocal =
-                head.local().isLoopbackAddress() && !isForwarded(head.headers()) && !isCrossOrigin(head.headers());
-        if (!access.unsafe() && !isLocal) {
-            return Optional.of("call it from the node's own machine, not through a proxy or a cross-origin page, or"
-                    + " start the node with --rpc-methods unsafe");
+    Optional<Identity> identify(HttpHead head) {
+        List<String> sent = secrets(head);
+        Optional<Tokens.Entry> token = sent.size() == 1 ? access.tokens().authenticate(sent.get(0)) : Optional.empty();
+        if (token.isPresent()) {
+            return Optional.of(new Identity(token.get().rights(), token));
         }
-        if (access.operator().isPresent() && !hasToken(head, access.operator().get())) {
-            if (head.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
-                return Optional.of("invalid token, possibly from before a restart or from another node on this"
-                        + " port: pass --rpc-token-file BASE_PATH/rpc-token");
-            }
-            return Optional.of("authenticate with the bearer token in BASE_PATH/rpc-token. Commands find it"
-                    + " automatically when run by the node's user on its machine; otherwise pass"
-                    + " --rpc-token-file");
+        if (access.trustsLocal() && isLocal(head)) {
+            return Optional.of(new Identity(Rights.DEVELOPER, token));
         }
-        boolean authenticated = access.token().isPresent() || access.operator().isPresent();
-        return access.unsafe() || authenticated || HostNames.isOwn(head)
-                ? Optional.empty()
-                : Optional.of("connect via localhost, or start the node with --rpc-token-file");
+        return access.isPublic() && sent.isEmpty() ? Optional.of(new Identity(Rights.PUBLIC, token)) : Optional.empty();
     }
 
-    private static boolean hasToken(HttpHead head, String token) {
-        return hasBearerHeader(head.headers(), token) || hasTokenSubprotocol(head, token);
+    /** The response to a caller that {@link #identify} does not know. */
+    static HttpAnswer unauthorized(HttpHead head) {
+        return HttpAnswer.text(
+                        HttpResponseStatus.UNAUTHORIZED,
+                        secrets(head).isEmpty()
+                                ? "a bearer token is required: the node's operator creates one with quorate token create"
+                                : "invalid token: it is revoked, or of another node, or an operator token from before a"
+                                        + " restart")
+                .with("WWW-Authenticate", "Bearer");
+    }
+
+    private static boolean isLocal(HttpHead head) {
+        return head.local().isLoopbackAddress()
+                && !isForwarded(head.headers())
+                && !isCrossOrigin(head.headers())
+                && HostNames.isOwn(head);
     }
 
     /** The address range of the client. For requests by a proxy on this machine, it is the one that the proxy reports. */
@@ -137,31 +141,27 @@ final class AccessPolicy {
     }
 
     /**
-     * Whether a WebSocket request has the token among its subprotocols, as {@code bearer.} followed by its base64url. Web pages
-     * can set no other header of a WebSocket, and a token in the URL would end up in logs and histories.
+     * The secrets that a request presents. A WebSocket may have one among its subprotocols, as {@code bearer.} followed by
+     * its base64url: web pages can set no other header of it, and a token in the URL would end up in logs and histories.
      */
-    private static boolean hasTokenSubprotocol(HttpHead head, String token) {
-        List<String> named = head.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()
-                .flatMap(protocols -> Stream.of(protocols.split(",", -1)))
+    private static List<String> secrets(HttpHead head) {
+        Stream<String> headers = head.headers().getAll(HttpHeaderNames.AUTHORIZATION).stream()
+                .filter(value -> value.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
+                .map(value -> value.substring(SCHEME.length()));
+        Stream<String> protocols = head.headers().getAll(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL).stream()
+                .filter(any -> head.method().equals(HttpMethod.GET))
+                .flatMap(names -> Stream.of(names.split(",", -1)))
                 .map(String::strip)
                 .filter(protocol -> protocol.startsWith(BEARER))
-                .toList();
-        return head.method().equals(HttpMethod.GET)
-                && named.size() == 1
-                && constantTimeEquals(named.get(0), BEARER + encoded(token));
+                .map(protocol -> decoded(protocol.substring(BEARER.length())));
+        return Stream.concat(headers, protocols).toList();
     }
 
-    private static String encoded(String token) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(token.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Compares in constant time. */
-    private static boolean constantTimeEquals(String sent, String expected) {
-        return MessageDigest.isEqual(sent.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static boolean hasBearerHeader(HttpHeaders headers, String token) {
-        List<String> sent = headers.getAll(HttpHeaderNames.AUTHORIZATION);
-        return sent.size() == 1 && constantTimeEquals(sent.get(0), "Bearer " + token);
+    private static String decoded(String base64) {
+        try {
+            return new String(Base64.getUrlDecoder().decode(base64), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.node.rpc.server;
 
+import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.http.SocketLimits;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.http.SocketService;
@@ -20,11 +22,13 @@ record CallSocket(
         Feed feed,
         Supplier<ByteBudget.Share> shares,
         Origin from,
-        Optional<String> denialReason,
+        Rights rights,
+        Optional<Tokens.Entry> token,
         SocketLimits limits,
         Drain drain)
         implements SocketService {
     private static final String PROTOCOL = "quorate";
+    private static final int POLICY_VIOLATION = 1008;
     private static final int INTERNAL_ERROR = 1011;
 
     @Override
@@ -35,7 +39,9 @@ record CallSocket(
     @Override
     public Listener opened(SocketPeer peer) {
         // Half the queue, so that a single long response cannot exceed it and close the connection.
-        Subscriber subscriber = feed.connect(peer, from, denialReason, limits.queueBytes() / 2);
+        Subscriber subscriber = feed.connect(peer, from, rights, limits.queueBytes() / 2);
+        Runnable revoked = () -> peer.close(POLICY_VIOLATION, "the token was revoked");
+        token.ifPresent(entry -> entry.watch(revoked));
         return new Listener() {
             @Override
             public void received(byte[] message) {
@@ -55,6 +61,7 @@ record CallSocket(
 
             @Override
             public void closed() {
+                token.ifPresent(entry -> entry.unwatch(revoked));
                 subscriber.close();
             }
         };

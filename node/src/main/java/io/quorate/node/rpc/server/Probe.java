@@ -28,7 +28,7 @@ final class Probe {
         this.check = new SharedReading<>(workers::runShort, () -> answers(node, problem));
     }
 
-    /** @param detailed false for a caller that may be a web page using DNS rebinding */
+    /** @param detailed false for a caller that may not read, or may be a web page using DNS rebinding */
     CompletableFuture<HttpAnswer> answer(boolean detailed) {
         try {
             return check.next().thenApply(answers -> detailed ? answers.detailed() : answers.brief());

@@ -1,5 +1,10 @@
 package io.quorate.node.rpc.server;
 
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import io.netty.handler.ssl.SslContext;
+import io.quorate.node.rpc.Permissions;
+import io.quorate.node.rpc.access.Rights;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
@@ -77,10 +82,11 @@ public final class RpcServer implements AutoCloseable {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
         List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
-        List<RpcMethod> all = Stream.concat(methods.stream(), RpcFunctions.of(new SubscriptionMethods(feed)))
+        UnaryOperator<String> fullName = UnaryOperator.identity();
+        List<RpcMethod> all = Stream.concat(methods.stream(), Stream.of(new SubscriptionMethods(feed), new TokenMethods(config.access().tokens(), fullName, clocks.wall())).flatMap(RpcFunctions::of))
                 .toList();
         JsonRpc rpc = new JsonRpc(
-                Discovery.withDiscovery(all, version()), config.calls().batch(), clocks.cpuNanos(), node::shedding);
+                Discovery.withDiscovery(all, version()), new Permissions(fullName), config.calls().batch(), clocks.cpuNanos(), node::shedding);
         ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().totalBufferedBytes());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
@@ -230,9 +236,10 @@ public final class RpcServer implements AutoCloseable {
             if (allowedMethods.equals(PROBE) && !head.headers().contains(HttpHeaderNames.ORIGIN)) {
                 return Optional.empty(); // a load balancer sends any Host, or none
             }
-            boolean needsToken = head.method().equals(HttpMethod.POST) || isWebSocketUpgrade(head);
+            boolean isCall = head.method().equals(HttpMethod.POST) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
-            return access.refuse(head, needsToken)
+            return access.refuse(head)
+ .or(() -> isCall && access.identify(head).isEmpty() ? Optional.of(AccessPolicy.unauthorized(head)) : Optional.empty())
                     .map(answer -> access.allowedOrigin(head.headers())
                             .map(origin -> withCors(answer, origin))
                             .orElse(answer));
@@ -246,17 +253,18 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public Optional<SocketService> socket(HttpHead head) {
-            return isWebSocketUpgrade(head)
-                    ? Optional.of(new CallSocket(
+            return Optional.of(head).filter(Service::isWebSocketUpgrade).flatMap(access::identify).map(caller -> new CallSocket(
                             rpc,
                             throttled,
                             feed,
                             () -> held.share(GUARANTEED_RESPONSE_BYTES),
                             AccessPolicy.client(head),
-                            access.denialReason(head),
-                            config.http().sockets(),
-                            drain))
-                    : Optional.empty();
+                            caller.rights(), caller.token(), config.http().sockets(), drain));
+        }
+
+        @Override
+        public Optional<SslContext> tls() {
+            return config.access().tls().map(Supplier::get);
         }
 
         @Override
@@ -267,11 +275,12 @@ public final class RpcServer implements AutoCloseable {
         @Override
         public CompletableFuture<HttpAnswer> serve(HttpHead head, byte[] body) {
             CompletableFuture<HttpAnswer> answer = switch (head.path()) {
-                case HEALTH -> health.answer(access.refuse(head, false).isEmpty());
-                case READY -> ready.answer(access.refuse(head, false).isEmpty());
+                case HEALTH -> health.answer(mayRead(head));
+                case READY -> ready.answer(mayRead(head));
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
-                        yield calls(head, body, access.denialReason(head));
+                        // Identified again: the token may have been revoked while the body arrived.
+ yield access.identify(head).map(caller -> calls(head, body, caller.rights())).orElseGet(() -> CompletableFuture.completedFuture(AccessPolicy.unauthorized(head)));
                     }
                     boolean preflight = head.method().equals(HttpMethod.OPTIONS);
                     HttpAnswer noContent = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);
@@ -284,6 +293,10 @@ public final class RpcServer implements AutoCloseable {
                     .orElse(answer);
         }
 
+        private boolean mayRead(HttpHead head) {
+            return access.refuse(head).isEmpty() && access.identify(head).isPresent();
+        }
+
         private static HttpAnswer withCors(HttpAnswer answer, String origin) {
             return answer.with("Access-Control-Allow-Origin", origin)
                     .with("Access-Control-Allow-Methods", "POST")
@@ -291,14 +304,14 @@ public final class RpcServer implements AutoCloseable {
                     .with("Vary", "Origin");
         }
 
-        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Optional<String> denialReason) {
+        private CompletableFuture<HttpAnswer> calls(HttpHead head, byte[] body, Rights rights) {
             ByteBudget.Share share = held.share(GUARANTEED_RESPONSE_BYTES);
             CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
             Origin from = AccessPolicy.client(head);
             drain.callBegan();
             throttled.run(
                     from,
-                    () -> forward(rpc.answer(body, Caller.overHttp(from, denialReason, share)), answer),
+                    () -> forward(rpc.answer(body, Caller.overHttp(from, rights, share)), answer),
                     () -> forward(busy(rpc, body), answer));
             return answer.whenComplete((document, failure) -> {
                         if (failure != null) {

@@ -1,5 +1,6 @@
 package io.quorate.node.rpc.feed;
 
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
@@ -21,7 +22,7 @@ class SubscriberTest {
             RpcConfig.Subscriptions.DEFAULT,
             () -> 0,
             new WorkBudget(new Clocks(InstantSource.system(), () -> 0, () -> 0)));
-    private final Subscriber subscriber = feed.connect(new IdlePeer(), Origin.LOOPBACK, Optional.empty(), 1 << 20);
+    private final Subscriber subscriber = feed.connect(new IdlePeer(), Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
 
     private static final class IdlePeer implements SocketPeer {
         @Override

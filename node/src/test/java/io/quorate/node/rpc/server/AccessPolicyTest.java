@@ -1,5 +1,10 @@
 package io.quorate.node.rpc.server;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -16,19 +21,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** operations.md, HTTP: which callers may run unsafe methods. */
+/** rpc-access.md, Who may call. */
 class AccessPolicyTest {
-    private static final RpcConfig.Access DEVELOPMENT = RpcConfig.Access.LOCAL;
-    private static final RpcConfig.Access REAL = DEVELOPMENT.withOperator("secret");
+    private static final RpcConfig.Access DEVELOPMENT = RpcConfig.Access.development();
+    private static final RpcConfig.Access REAL = RpcConfig.Access.requiring(Tokens.inMemory().withOperator("secret"));
 
     private static boolean trusts(RpcConfig.Access access, String local, String... headers) {
+        return rights(access, local, headers).filter(rights -> rights.has(Scope.ADMIN)).isPresent();
+    }
+
+    private static Optional<Rights> rights(RpcConfig.Access access, String local, String... headers) {
         HttpHeaders all = new DefaultHttpHeaders().add("Host", "localhost:9944");
         for (int i = 0; i < headers.length; i += 2) {
             all.set(headers[i], headers[i + 1]);
         }
         try {
             HttpHead head = new HttpHead(HttpMethod.POST, "/", all, InetAddress.getByName(local), Origin.LOOPBACK);
-            return new AccessPolicy(access).denialReason(head).isEmpty();
+            return new AccessPolicy(access).identify(head).map(AccessPolicy.Identity::rights);
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(e);
         }
@@ -42,16 +51,16 @@ class AccessPolicyTest {
     }
 
     @Test
-    void remoteCallersAreTrustedOnlyIfConfigured() {
+    void remoteCallersAreNotTrusted() {
         assertThat(trusts(DEVELOPMENT, "192.0.2.1")).isFalse();
-        assertThat(trusts(DEVELOPMENT.withUnsafe(true), "192.0.2.1")).isTrue();
+        
     }
 
     /** With DNS rebinding, a web page calls over the loopback, and its origin matches the Host header. */
     @Test
     void aPageThatUsesDnsRebindingIsNeverTrusted() {
         RpcConfig.Access any =
-                new RpcConfig.Access(Set.of("*"), Set.of("*"), DEVELOPMENT.token(), DEVELOPMENT.operator(), false);
+                DEVELOPMENT.allowing(Set.of("*"), Set.of("*"));
         assertThat(trusts(any, "127.0.0.1")).isTrue();
         assertThat(trusts(any, "127.0.0.1", "Host", "evil.example")).isFalse();
         assertThat(trusts(any, "127.0.0.1", "Host", "evil.example", "Origin", "http://evil.example"))
@@ -59,17 +68,22 @@ class AccessPolicyTest {
     }
 
     @Test
-    void onOtherChainsTheOperatorTokenIsRequired() {
-        for (RpcConfig.Access access : List.of(REAL, REAL.withUnsafe(true))) {
-            assertThat(trusts(access, "127.0.0.1")).isFalse();
-            assertThat(trusts(access, "127.0.0.1", "Authorization", "Bearer wrong"))
-                    .isFalse();
-            assertThat(trusts(access, "127.0.0.1", "Authorization", "Bearer secret"))
-                    .isTrue();
+    void onOtherChainsOnlyATokenGivesARightWhereverItComesFrom() {
+        for (String address : List.of("127.0.0.1", "::1", "192.0.2.1")) {
+            assertThat(rights(REAL, address)).isEmpty();
+            assertThat(rights(REAL, address, "X-Forwarded-For", "127.0.0.1")).isEmpty();
+            assertThat(rights(REAL, address, "Authorization", "Bearer wrong")).isEmpty();
+            assertThat(rights(REAL, address, "Authorization", "Basic secret")).isEmpty();
+            assertThat(trusts(REAL, address, "Authorization", "Bearer secret")).isTrue();
+            assertThat(trusts(REAL, address, "Authorization", "bearer secret", "Via", "proxy")).isTrue();
         }
-        assertThat(trusts(REAL, "192.0.2.1", "Authorization", "Bearer secret")).isFalse();
-        assertThat(trusts(REAL.withUnsafe(true), "192.0.2.1", "Authorization", "Bearer secret"))
-                .isTrue();
+    }
+
+    @Test
+    void aPublicNodeLetsCallersWithoutATokenReadAndSubmitAndRefusesAWrongToken() {
+        assertThat(rights(REAL.asPublic(), "127.0.0.1")).contains(Rights.PUBLIC);
+        assertThat(rights(REAL.asPublic(), "192.0.2.1")).contains(Rights.PUBLIC);
+        assertThat(rights(REAL.asPublic(), "127.0.0.1", "Authorization", "Bearer wrong")).isEmpty();
     }
 
     /** A proxy on this machine connects over the loopback, even for remote callers. */
@@ -86,16 +100,6 @@ class AccessPolicyTest {
             })
     void callsThroughAProxyAreNotTrusted(String header) {
         assertThat(trusts(DEVELOPMENT, "127.0.0.1", header, "198.51.100.7")).isFalse();
-        assertThat(trusts(DEVELOPMENT.withUnsafe(true), "127.0.0.1", header, "198.51.100.7"))
-                .isTrue();
-    }
-
-    @Test
-    void aWrongTokenIsCalledWrong() {
-        HttpHeaders headers = new DefaultHttpHeaders().add("Host", "localhost").add("Authorization", "Bearer old");
-        HttpHead head = new HttpHead(HttpMethod.POST, "/", headers, InetAddress.getLoopbackAddress(), Origin.LOOPBACK);
-
-        assertThat(new AccessPolicy(REAL).denialReason(head).orElseThrow())
-                .contains("invalid token", "--rpc-token-file");
+        
     }
 }

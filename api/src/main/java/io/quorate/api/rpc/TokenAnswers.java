@@ -1,0 +1,29 @@
+package io.quorate.api.rpc;
+
+import io.quorate.api.json.Doc;
+import java.util.List;
+
+/** The results of the methods {@code token.*}. None holds a secret or its hash. */
+public final class TokenAnswers {
+    private TokenAnswers() {}
+
+    /** A named token of one node. */
+    public record Token(
+            @Doc("the token's name") String name,
+            @Doc("each is read, submit, vote:INSTANCE or admin") List<String> scopes,
+            @Doc("when it was created, in milliseconds since 1970") long createdMillis,
+            @Doc("the name of the token that created it") String createdBy) {
+        /** Copies the list. */
+        public Token {
+            scopes = List.copyOf(scopes);
+        }
+    }
+
+    /** The result of {@code token.list}. */
+    public record TokenList(@Doc("the tokens, by name") List<Token> tokens) {
+        /** Copies the list. */
+        public TokenList {
+            tokens = List.copyOf(tokens);
+        }
+    }
+}

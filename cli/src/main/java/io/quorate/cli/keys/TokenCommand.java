@@ -1,0 +1,152 @@
+package io.quorate.cli.keys;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.api.rpc.TokenAnswers.TokenList;
+import io.quorate.cli.rpc.ClientOptions;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.AccessException;
+import io.quorate.client.RpcErrorException;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.TokenFile;
+import io.quorate.node.rpc.access.Tokens;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate token}: creates, lists and revokes the RPC tokens of a running node. */
+@Command(
+        name = "token",
+        header = "Create, list or revoke the RPC tokens of a running node.",
+        description = "These commands need the scope admin. The node's own user has it on the node's machine.",
+        footer = {
+            "",
+            "Examples:",
+            "  quorate token create ci --scope vote:org-a/ci --out ci.token",
+            "  quorate token list",
+            "  quorate token revoke ci"
+        })
+public final class TokenCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    public TokenCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        throw OperatorException.usage("token needs a subcommand: create, list or revoke");
+    }
+
+    @Command(
+            name = "create",
+            header = "Create a token, and write its secret to a file.",
+            description = "The node gets and stores only the secret's hash. The secret is never printed.",
+            sortOptions = false,
+            footer = {
+                "",
+                "Examples:",
+                "  quorate token create monitor --scope read --out monitor.token",
+                "  quorate token create ci --scope submit,vote:org-a/ci --out ci.token"
+            })
+    int create(
+            @Parameters(paramLabel = "NAME", description = "The token's name, such as ci.") String name,
+            @Option(
+                            names = "--scope",
+                            required = true,
+                            split = ",",
+                            paramLabel = "SCOPE",
+                            description = "read; submit (transactions that the caller signs); vote:INSTANCE (with this"
+                                    + " node's key for that instance); or admin (everything). Each includes read.")
+                    List<String> scopes,
+            @Option(names = "--out", paramLabel = "FILE", description = "Write a new secret to this new file.")
+                    Optional<Path> out,
+            @Option(
+                            names = "--from",
+                            paramLabel = "FILE",
+                            description = "Use the secret in this file, so that one token works at several of your nodes.")
+                    Optional<Path> from,
+            @Mixin ClientOptions node)
+            throws InterruptedException {
+        if (out.isPresent() == from.isPresent()) {
+            throw OperatorException.usage("give either --out FILE for a new secret, or --from FILE for an existing one");
+        }
+        RpcClient client = node.client();
+        String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
+        // Written first, so that no token exists whose secret is lost.
+        out.ifPresent(file -> TokenFile.create(file, secret));
+        ObjectNode parameters = Json.object().put("name", name).put("sha256", Tokens.hash(secret));
+        scopes.forEach(parameters.putArray("scopes")::add);
+        Token token;
+        try {
+            token = client.call("token.create", parameters, Token.class);
+        } catch (OperatorException e) {
+            out.filter(file -> hadNoEffect(e))
+                    .ifPresent(file -> FileErrors.explain("cannot delete " + file, () -> Files.deleteIfExists(file)));
+            throw e;
+        }
+        if (!node.printed(token, terminal)) {
+            terminal.show("created token " + token.name() + " (" + String.join(", ", token.scopes())
+                    + "); its secret is in " + out.or(() -> from).orElseThrow());
+        }
+        return 0;
+    }
+
+    private static boolean hadNoEffect(OperatorException failure) {
+        Throwable cause = failure.getCause();
+        return cause instanceof RpcErrorException
+                || cause instanceof ConnectException
+                || (cause instanceof IOException io && AccessException.isPermanent(io));
+    }
+
+    @Command(
+            name = "list",
+            header = "List the tokens, without their secrets.",
+            footer = {"", "Example:", "  quorate token list"})
+    int list(@Mixin ClientOptions node) throws InterruptedException {
+        TokenList all = node.client().call("token.list", TokenList.class);
+        if (node.printed(all, terminal)) {
+            return 0;
+        }
+        terminal.show(
+                all.tokens().isEmpty()
+                        ? "no tokens: see quorate token create --help"
+                        : line("name", "created", "by", "scopes"));
+        for (Token token : all.tokens()) {
+            Instant created = Instant.ofEpochMilli(token.createdMillis()).truncatedTo(ChronoUnit.SECONDS);
+            terminal.show(line(token.name(), created, token.createdBy(), String.join(",", token.scopes())));
+        }
+        return 0;
+    }
+
+    private static String line(Object... parts) {
+        return String.format(Locale.ROOT, "%-20s %-20s  %-12s %s", parts);
+    }
+
+    @Command(
+            name = "revoke",
+            header = "Revoke a token at once, and close its WebSockets.",
+            footer = {"", "Example:", "  quorate token revoke ci"})
+    int revoke(@Parameters(paramLabel = "NAME", description = "The token's name.") String name, @Mixin ClientOptions node)
+            throws InterruptedException {
+        Token token = node.client().call("token.revoke", Json.object().put("name", name), Token.class);
+        if (!node.printed(token, terminal)) {
+            terminal.show("revoked token " + token.name());
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorate.cli.rpc;
+
+import io.quorate.client.Authorities;
+import io.quorate.client.RpcConnection;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.TokenFile;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** How a command authenticates to nodes, and whom it trusts to certify them (rpc-access.md, Commands and clients). */
+public final class Credentials {
+    /** The platform's authorities, and the operator's token for a node on this machine. */
+    public static final Credentials DEFAULT = new Credentials(Optional.empty(), Optional.empty());
+
+    private static final String VARIABLE = "QUORATE_RPC_TOKEN";
+    private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
+
+    private final Optional<Supplier<Optional<String>>> token;
+    private final Optional<Authorities> authorities;
+
+    private Credentials(Optional<Supplier<Optional<String>>> token, Optional<Authorities> authorities) {
+        this.token = token;
+        this.authorities = authorities;
+    }
+
+    /**
+     * Takes the token from the file, or else from the environment.
+     *
+     * @throws OperatorException if a file or the variable cannot be used
+     */
+    public static Credentials of(Optional<Path> tokenFile, Optional<Path> caFile, Map<String, String> environment) {
+        return new Credentials(
+                tokenFile.<Supplier<Optional<String>>>map(TokenSource::of).or(() -> fromVariable(environment)),
+                caFile.map(
+                        file -> FileErrors.explain("cannot read --rpc-ca-file " + file, () -> Authorities.read(file))));
+    }
+
+    private static Optional<Supplier<Optional<String>>> fromVariable(Map<String, String> environment) {
+        String secret = environment.getOrDefault(VARIABLE, "").strip();
+        if (!secret.matches("[!-~]*")) {
+            throw OperatorException.usage(VARIABLE + " is not a token: it has spaces or unprintable characters");
+        }
+        return secret.isEmpty() ? Optional.empty() : Optional.of(() -> Optional.of(secret));
+    }
+
+    /** @throws OperatorException if the text is not an HTTP URL */
+    public RpcConnection.Node at(String url) {
+        try {
+            URI parsed = new RpcConnection.Node(url, Optional.empty()).url();
+            return new RpcConnection.Node(parsed, token.orElseGet(() -> operatorToken(parsed)), authorities);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.usage(
+                    "--rpc " + RpcConnection.redacted(url) + ": expected a URL such as " + RpcClient.DEFAULT_URL);
+        }
+    }
+
+    private static Supplier<Optional<String>> operatorToken(URI url) {
+        return TokenFile.ofPort(url.getPort())
+                .filter(file -> LOOPBACK.contains(url.getHost()))
+                .<Supplier<Optional<String>>>map(TokenSource::ifPresent)
+                .orElse(Optional::empty);
+    }
+}

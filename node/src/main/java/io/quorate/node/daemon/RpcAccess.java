@@ -1,0 +1,95 @@
+package io.quorate.node.daemon;
+
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.config.TokenFile;
+import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.Tokens;
+import io.quorate.node.rpc.server.TlsFiles;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The tokens and the certificate of a node's RPC, and the rules that follow from its settings (rpc-access.md, Who may call). */
+final class RpcAccess implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    /** Names in the base path. */
+    private static final String OPERATOR_TOKEN = "rpc-token";
+
+    private static final String TOKENS = "tokens";
+
+    private final NodeConfig config;
+    private final String operatorToken;
+    private final Tokens tokens;
+    private final Optional<TlsFiles> tls;
+
+    private RpcAccess(NodeConfig config, String operatorToken) {
+        this.config = config;
+        this.operatorToken = operatorToken;
+        this.tokens = Tokens.load(config.storage().basePath().resolve(TOKENS)).withOperator(operatorToken);
+        this.tls = config.rpc().tls().map(files -> new TlsFiles(files, Clock.systemUTC()));
+    }
+
+    /** @throws OperatorException if the tokens or the certificate cannot be used */
+    static RpcAccess load(NodeConfig config, String operatorToken) {
+        return new RpcAccess(config, operatorToken);
+    }
+
+    /** Fails as {@link #load} would. */
+    static void check(NodeConfig config) {
+        load(config, TokenFile.random()).close();
+    }
+
+    String operatorToken() {
+        return operatorToken;
+    }
+
+    RpcConfig.Access rules() {
+        NodeConfig.Rpc rpc = config.rpc();
+        return new RpcConfig.Access(
+                Set.copyOf(rpc.hosts()),
+                Set.copyOf(rpc.origins()),
+                tokens,
+                rpc.isPublic() || isLocalDevelopment(),
+                // A proxy's callers arrive over the loopback, and it need not say so.
+                config.genesis().development() && !rpc.behindProxy(),
+                tls.map(files -> files));
+    }
+
+    private boolean isLocalDevelopment() {
+        return config.genesis().development() && !config.rpc().isExposed();
+    }
+
+    /**
+     * Leaves the operator's token in the base path, and where this user's commands look for it.
+     *
+     * @param port 0 while it is not known
+     */
+    void publishOperatorToken(int port) {
+        if (isLocalDevelopment() || port == 0) {
+            return;
+        }
+        Path file = config.storage().basePath().resolve(OPERATOR_TOKEN);
+        TokenFile.replace(file, operatorToken);
+        try {
+            Path published = TokenFile.ofPort(port)
+                    .orElseThrow(() -> OperatorException.failure("this user has no home directory"));
+            TokenFile.replace(published, operatorToken);
+        } catch (OperatorException e) {
+            LOG.warn("{}: commands need --rpc-token-file {}", e.getMessage(), file);
+        }
+    }
+
+    void watchCertificate() {
+        tls.ifPresent(TlsFiles::watch);
+    }
+
+    @Override
+    public void close() {
+        tls.ifPresent(TlsFiles::close);
+    }
+}

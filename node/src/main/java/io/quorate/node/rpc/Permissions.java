@@ -1,0 +1,48 @@
+package io.quorate.node.rpc;
+
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.text.QuotedName;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Checks a call against its caller's scopes, before its method runs (members.md, Connections and callers).
+ *
+ * @param fullName completes the name of an instance, as the methods do
+ */
+public record Permissions(UnaryOperator<String> fullName) {
+    /** The member by which a method of {@link Scope#VOTE} names an instance, at any depth of its arguments. */
+    private static final String INSTANCE = "instanceId";
+
+    /** Needs no arguments, so that a caller without the scope cannot make the node check them. */
+    void checkScope(RpcMethod method, Rights rights) throws RpcException {
+        if (!rights.has(method.scope())) {
+            throw denied(method, rights, method.scope() == Scope.VOTE ? Rights.voteAs("INSTANCE") : method.scope().label());
+        }
+    }
+
+    void checkInstances(RpcMethod method, Arguments call) throws RpcException {
+        Rights rights = call.caller().rights();
+        if (method.scope() == Scope.VOTE && !rights.has(Scope.ADMIN)) {
+            List<String> instances = call.values().findValuesAsText(INSTANCE);
+            Optional<String> missing = rights.missingToVoteAs(instances.stream().map(fullName).toList());
+            if (missing.isPresent()) {
+                throw denied(method, rights, QuotedName.shown(missing.get()));
+            }
+        }
+    }
+
+    private static RpcException denied(RpcMethod method, Rights rights, String scope) {
+        String advice = rights.token()
+                .map(name -> ", which token \"" + name + "\" lacks: ask the node's operator for one that has it")
+                .orElse(": send a bearer token that has it (--rpc-token-file)");
+        return RpcError.of(
+                        ErrorCode.PERMISSION_DENIED,
+                        "permission denied: " + method.name() + " requires the scope " + scope + advice)
+                .with("scope", scope)
+                .asException();
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorate.node.rpc.access;
+
+import io.quorate.api.text.QuotedName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What a caller may do. Every caller that has rights may read.
+ *
+ * @param token the name of the caller's token; empty if it sent none
+ * @param scopes each is {@code read}, {@code submit}, {@code vote:INSTANCE} or {@code admin}
+ */
+public record Rights(Optional<String> token, Set<String> scopes) {
+    private static final String VOTE_AS = Scope.VOTE.label() + ":";
+    private static final Pattern SYNTAX = Pattern.compile("read|submit|admin|vote:[!-~]+");
+
+    /** Of a caller without a token at a public node. */
+    public static final Rights PUBLIC = new Rights(Optional.empty(), Set.of(Scope.SUBMIT.label()));
+
+    /** Of a caller without a token on the machine of a development chain's node. */
+    public static final Rights DEVELOPER = new Rights(Optional.empty(), Set.of(Scope.ADMIN.label()));
+
+    /** @throws IllegalArgumentException if there is no scope, or an unknown one */
+    public Rights {
+        scopes = Set.copyOf(scopes);
+        if (scopes.isEmpty()) {
+            throw new IllegalArgumentException("a token needs a scope");
+        }
+        for (String scope : scopes) {
+            if (!SYNTAX.matcher(scope).matches()) {
+                throw new IllegalArgumentException("\"" + QuotedName.shown(scope)
+                        + "\" is not a scope: expected read, submit, vote:INSTANCE or admin");
+            }
+        }
+    }
+
+    /** The scope that allows votes as this instance. */
+    public static String voteAs(String instance) {
+        return VOTE_AS + instance;
+    }
+
+    /** The instance that a scope names, if it is a scope for votes. */
+    public static Optional<String> instanceOf(String scope) {
+        return scope.startsWith(VOTE_AS) ? Optional.of(scope.substring(VOTE_AS.length())) : Optional.empty();
+    }
+
+    /** Whether the caller has this scope; for {@link Scope#VOTE}, as any instance. */
+    public boolean has(Scope scope) {
+        return switch (scope) {
+            case READ -> true;
+            case VOTE -> has(Scope.ADMIN) || scopes.stream().anyMatch(each -> each.startsWith(VOTE_AS));
+            case SUBMIT, ADMIN -> scopes.contains(scope.label()) || scopes.contains(Scope.ADMIN.label());
+        };
+    }
+
+    /**
+     * The scope that the caller lacks to act as all these instances, if any. A call that names no instance does not act
+     * as one, and so needs {@code admin}.
+     *
+     * @param instances full names
+     */
+    public Optional<String> missingToVoteAs(Collection<String> instances) {
+        if (has(Scope.ADMIN)) {
+            return Optional.empty();
+        }
+        List<String> needed = instances.isEmpty()
+                ? List.of(Scope.ADMIN.label())
+                : instances.stream().map(Rights::voteAs).toList();
+        return needed.stream().filter(scope -> !scopes.contains(scope)).findFirst();
+    }
+}

@@ -1,0 +1,20 @@
+package io.quorate.node.rpc.access;
+
+import java.util.Locale;
+
+/** The right that an RPC method needs. */
+public enum Scope {
+    /** Reads and subscribes. Every other scope includes it, as a writer has to read the chain id and its results. */
+    READ,
+    /** Submits what the caller has signed itself. */
+    SUBMIT,
+    /** Makes the node sign as the instances that the call's {@code instanceId} members name. */
+    VOTE,
+    /** Everything, such as to sign with the node's operator key, to change the node, and to manage tokens. */
+    ADMIN;
+
+    /** The name in tokens, messages and the OpenRPC document. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

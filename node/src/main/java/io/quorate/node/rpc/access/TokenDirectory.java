@@ -1,0 +1,65 @@
+package io.quorate.node.rpc.access;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.crypto.keystore.PrivateFile;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Stores each token as {@code NAME.json}, so that deleting a file revokes a token of a stopped node. */
+record TokenDirectory(Path path) {
+    private static final String SUFFIX = ".json";
+    private static final int MAX_BYTES = 1 << 20;
+
+    record Stored(@Doc("the token") Token token, @Doc("the hash of its secret") String sha256) {}
+
+    /** @param reader throws an {@link IllegalArgumentException} for an invalid token */
+    void forEach(Consumer<Stored> reader) {
+        for (Path file : FileErrors.explain("cannot list the tokens in " + path, this::files)) {
+            byte[] bytes = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
+            try {
+                Stored stored = Json.parse(Json.read(bytes), Stored.class);
+                if (!file.equals(file(stored.token().name()))) {
+                    throw new IllegalArgumentException("it holds a token of another name");
+                }
+                reader.accept(stored);
+            } catch (IllegalArgumentException e) {
+                throw OperatorException.failure(
+                        "token file " + file + " is damaged (" + e.getMessage()
+                                + "): delete it, and create the token again",
+                        e);
+            }
+        }
+    }
+
+    private List<Path> files() throws IOException {
+        if (Files.notExists(path)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(path)) {
+            return all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+        }
+    }
+
+    void write(Stored stored) throws IOException {
+        PrivateFile.createDirectories(path);
+        PrivateFile.write(file(stored.token().name()), (Json.of(stored) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    void delete(String name) throws IOException {
+        Files.deleteIfExists(file(name));
+        PrivateFile.syncDirectory(path); // or a power failure could bring the token back
+    }
+
+    private Path file(String name) {
+        return path.resolve(name + SUFFIX);
+    }
+}

@@ -1,0 +1,164 @@
+package io.quorate.node.rpc.access;
+
+import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.crypto.hash.Sha256;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * The tokens that a node accepts. A change holds as soon as its method returns. Thread-safe; only {@link #create} and
+ * {@link #revoke} block.
+ *
+ * <p>A secret has 256 random bits, so a plain hash protects it. It is looked up by that hash, so the time of the
+ * look-up says nothing about it.
+ */
+public final class Tokens {
+    /** The name of the token that a node creates at each start, for commands on its machine. */
+    public static final String OPERATOR = "operator";
+
+    private static final int MAX_TOKENS = 1_000;
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+    private final Optional<TokenDirectory> directory;
+    private final Map<String, Entry> byHash = new ConcurrentHashMap<>();
+
+    /** A token that is, or was, valid. */
+    public static final class Entry {
+        private final Token token;
+        private final Rights rights;
+        private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
+        private volatile boolean revoked;
+
+        private Entry(Token token) {
+            this.token = token;
+            this.rights = new Rights(Optional.of(token.name()), Set.copyOf(token.scopes()));
+        }
+
+        public Rights rights() {
+            return rights;
+        }
+
+        /** Runs an action, perhaps twice, when the token is revoked; at once if it is revoked already. */
+        public void watch(Runnable action) {
+            watchers.add(action);
+            if (revoked) {
+                action.run();
+            }
+        }
+
+        public void unwatch(Runnable action) {
+            watchers.remove(action);
+        }
+
+        private void revoke() {
+            revoked = true;
+            watchers.forEach(Runnable::run);
+        }
+    }
+
+    private Tokens(Optional<TokenDirectory> directory) {
+        this.directory = directory;
+    }
+
+    /** No tokens. Those that are created last until the node stops. */
+    public static Tokens inMemory() {
+        return new Tokens(Optional.empty());
+    }
+
+    /**
+     * The tokens of a directory, which need not exist. Writes nothing.
+     *
+     * @throws io.quorate.node.config.OperatorException if a file is unreadable or damaged
+     */
+    public static Tokens load(Path path) {
+        TokenDirectory directory = new TokenDirectory(path);
+        Tokens tokens = new Tokens(Optional.of(directory));
+        directory.forEach(stored -> {
+            tokens.checkNew(stored.token(), stored.sha256());
+            tokens.byHash.put(stored.sha256(), new Entry(stored.token()));
+        });
+        return tokens;
+    }
+
+    /** Adds the operator's token, which is not stored, and returns this. */
+    public Tokens withOperator(String secret) {
+        byHash.put(hash(secret), new Entry(new Token(OPERATOR, List.of(Scope.ADMIN.label()), 0, OPERATOR)));
+        return this;
+    }
+
+    /** The SHA-256 hash of a secret, in hexadecimal. */
+    public static String hash(String secret) {
+        return Sha256.hash(secret.getBytes(StandardCharsets.UTF_8)).toHex();
+    }
+
+    public Optional<Entry> authenticate(String secret) {
+        return Optional.ofNullable(byHash.get(hash(secret)));
+    }
+
+    /** All tokens but the operator's, by name. */
+    public List<Token> list() {
+        return byHash.values().stream()
+                .map(entry -> entry.token)
+                .filter(token -> !token.name().equals(OPERATOR))
+                .sorted(Comparator.comparing(Token::name))
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException if the token is invalid, is not new, or is one too many */
+    public synchronized void create(Token token, String sha256) throws IOException {
+        checkNew(token, sha256);
+        Entry entry = new Entry(token);
+        if (directory.isPresent()) {
+            directory.get().write(new TokenDirectory.Stored(token, sha256));
+        }
+        byHash.put(sha256, entry);
+    }
+
+    private void checkNew(Token token, String sha256) {
+        require(
+                NAME.matcher(token.name()).matches(),
+                "a token's name has up to 64 lower-case letters, digits, '.', '_' and '-', and begins with a letter or"
+                        + " digit");
+        require(!token.name().equals(OPERATOR), "the name \"operator\" is reserved: choose another");
+        require(HASH.matcher(sha256).matches(), "a hash has 64 lower-case hexadecimal digits");
+        require(hashOf(token.name()).isEmpty(), "token \"" + token.name() + "\" exists: revoke it, or choose another name");
+        require(!byHash.containsKey(sha256), "another token has this secret: use a new one");
+        require(byHash.size() <= MAX_TOKENS, "this node has too many tokens: revoke one");
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
+    /**
+     * Revokes a token, and returns it; empty if there is none of that name.
+     *
+     * @throws IOException if its file remains; the token is then revoked until the node stops
+     */
+    public synchronized Optional<Token> revoke(String name) throws IOException {
+        Optional<Entry> entry = hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::remove);
+        entry.ifPresent(Entry::revoke);
+        if (entry.isPresent() && directory.isPresent()) {
+            directory.get().delete(name);
+        }
+        return entry.map(revoked -> revoked.token);
+    }
+
+    private Optional<String> hashOf(String name) {
+        return byHash.entrySet().stream()
+                .filter(each -> each.getValue().token.name().equals(name))
+                .map(Map.Entry::getKey)
+                .findAny();
+    }
+}

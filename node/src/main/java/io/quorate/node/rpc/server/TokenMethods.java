@@ -1,0 +1,98 @@
+package io.quorate.node.rpc.server;
+
+import io.quorate.api.json.Doc;
+import io.quorate.api.json.Values;
+import io.quorate.api.rpc.ErrorCode;
+import io.quorate.api.rpc.TokenAnswers.Token;
+import io.quorate.api.rpc.TokenAnswers.TokenList;
+import io.quorate.api.text.QuotedName;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcError;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Tokens;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The methods {@code token.*}. The caller chooses the secret and sends only its hash, so no response holds a secret.
+ *
+ * @param fullName completes the name of an instance
+ */
+public record TokenMethods(Tokens tokens, UnaryOperator<String> fullName, InstantSource clock) {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.rpc");
+
+    @RpcFunction(value = "token.create", errors = ErrorCode.STORAGE_FAILED)
+    @Doc("Adds a named token to this node.")
+    Token create(
+            @Doc("a name for the token") @Values(min = 1, max = 64) String name,
+            @Doc("the SHA-256 hash, in hexadecimal, of a secret text with 256 random bits") @Values(min = 64, max = 64)
+                    String sha256,
+            @Doc("each is read, submit, vote:INSTANCE or admin") @Values(min = 1, max = 256) List<String> scopes,
+            Arguments call)
+            throws RpcException {
+        Token token = new Token(
+                name,
+                scopes.stream().map(this::completed).distinct().sorted().toList(),
+                clock.millis(),
+                callerOf(call));
+        try {
+            tokens.create(token, sha256);
+        } catch (IllegalArgumentException e) {
+            throw RpcError.of(ErrorCode.INVALID_PARAMS, String.valueOf(e.getMessage()))
+                    .asException();
+        } catch (IOException e) {
+            throw RpcError.of(ErrorCode.STORAGE_FAILED, "cannot store the token: " + FileErrors.reason(e))
+                    .asException();
+        }
+        LOG.info("token {} created by {}, with the scopes {}", name, token.createdBy(), token.scopes());
+        return token;
+    }
+
+    private String completed(String scope) {
+        return Rights.instanceOf(scope).map(fullName).map(Rights::voteAs).orElse(scope);
+    }
+
+    private static String callerOf(Arguments call) {
+        return call.caller().rights().token().orElse(Tokens.OPERATOR);
+    }
+
+    @RpcFunction("token.list")
+    @Doc("The named tokens of this node, without their secrets.")
+    TokenList list() {
+        return new TokenList(tokens.list());
+    }
+
+    @RpcFunction(
+            value = "token.revoke",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STORAGE_FAILED})
+    @Doc("Revokes a token at once, and closes the WebSockets that were opened with it.")
+    Token revoke(@Doc("the token's name") @Values(min = 1, max = 64) String name, Arguments call) throws RpcException {
+        try {
+            Token revoked = tokens.revoke(name).orElseThrow(() -> unknown(name));
+            LOG.info("token {} revoked by {}", name, callerOf(call));
+            return revoked;
+        } catch (IOException e) {
+            throw RpcError.of(
+                            ErrorCode.STORAGE_FAILED,
+                            "the token is revoked only until the node restarts (" + FileErrors.reason(e)
+                                    + "): delete tokens/" + name + ".json in the base path")
+                    .asException();
+        }
+    }
+
+    private static RpcException unknown(String name) {
+        return RpcError.of(
+                        ErrorCode.NOT_FOUND,
+                        name.equals(Tokens.OPERATOR)
+                                ? "the operator's token cannot be revoked: restart the node, which replaces it"
+                                : "this node has no token \"" + QuotedName.shown(name) + "\": see quorate token list")
+                .asException();
+    }
+}

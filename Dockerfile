@@ -5,11 +5,11 @@
 #   docker build -t quorate .
 #   docker run --rm quorate --help
 #   docker run -d --name alice -v alice:/var/lib/quorate -p 30333:30333 -p 127.0.0.1:9944:9944 \
-#       quorate --alice --validator --chain local --rpc-external --rpc-methods unsafe
+#       quorate --alice --validator --chain local --rpc-external --rpc-behind-proxy
 #
-# The RPC listens on the container's own loopback address unless --rpc-external is given. To the node the host is
-# another machine, which may vote with the node's keys only by --rpc-methods unsafe: publish the port on loopback only. On a
-# chain that is not for development it takes the token in rpc-token of the base path, too.
+# The RPC listens on the container's own loopback address unless --rpc-external is given. That needs --rpc-tls-cert, or
+# --rpc-behind-proxy as here: then the port speaks plain HTTP, so publish it on loopback only. Callers send a token, such
+# as the one in rpc-token of the base path: see docs/rpc-access.md.
 
 FROM debian:bookworm-slim AS build
 # The packages' alternatives link manual pages into this directory, which the slim image lacks.

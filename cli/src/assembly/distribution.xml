@@ -46,6 +46,10 @@
       <source>${project.basedir}/../config/node.example.toml</source>
     </file>
     <file>
+      <source>${project.basedir}/../config/nginx/quorate.conf</source>
+      <outputDirectory>config/nginx</outputDirectory>
+    </file>
+    <file>
       <source>${project.basedir}/../config/jvm.options</source>
       <outputDirectory>config</outputDirectory>
     </file>

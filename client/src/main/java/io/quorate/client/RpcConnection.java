@@ -36,7 +36,7 @@ public final class RpcConnection {
     /**
      * A node to call.
      *
-     * @param url such as {@code http://127.0.0.1:9944}; a user name, password or query is dropped
+     * @param url such as {@code http://127.0.0.1:9944}; a user name or password is dropped
      * @param token supplies the token for {@code Authorization: Bearer}, for each request, so that it can be replaced
      * @param authorities whom to trust for an https URL; empty for the platform's authorities
      */
@@ -66,7 +66,7 @@ public final class RpcConnection {
 
         @Override
         public String toString() {
-            return url.toString();
+            return redacted(url.toString());
         }
     }
 
@@ -142,20 +142,23 @@ public final class RpcConnection {
 
     /** A URL, valid or not, without the parts in which people put secrets: user name, password and query. */
     public static String redacted(String url) {
-        return url.replaceFirst("^([^/]*//)?[^/]*@", "$1").replaceFirst("(?s)\\?.*", "");
+        return withoutUser(url).replaceFirst("(?s)\\?.*", "");
     }
 
-    private static URI uri(String given) {
-        String url = redacted(given);
+    private static String withoutUser(String url) {
+        return url.replaceFirst("^([^/]*//)?[^/]*@", "$1");
+    }
+
+    private static URI uri(String url) {
         try {
-            URI uri = new URI(url);
+            URI uri = new URI(withoutUser(url));
             if (uri.getHost() != null && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid node URL \"" + url + "\": " + e.getReason(), e);
+            throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\": " + e.getReason()); // the cause would repeat the whole URL
         }
-        throw new IllegalArgumentException("invalid node URL \"" + url + "\"");
+        throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\"");
     }
 
     /** The URL of the node that calls go to. */

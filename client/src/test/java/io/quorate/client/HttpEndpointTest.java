@@ -129,7 +129,7 @@ class HttpEndpointTest {
         try (Socket socket = server.accept()) {
             assertThat(socket.getInputStream().read()).as("a TLS handshake").isEqualTo(22);
             socket.getOutputStream().write(OK.getBytes(US_ASCII));
-            assertThatThrownBy(call::get).hasCauseInstanceOf(SSLException.class);
+            assertThatThrownBy(call::get).cause().isInstanceOfSatisfying(AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.TLS));
         }
     }
 
@@ -180,7 +180,7 @@ class HttpEndpointTest {
             HttpEndpoint right = at.apply("user@127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThat(post(right).get().status()).isEqualTo(204);
-            assertThatThrownBy(post(at.apply("localhost"))::get).hasCauseInstanceOf(SSLHandshakeException.class);
+            assertThatThrownBy(post(at.apply("localhost"))::get).cause().isInstanceOfSatisfying(AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.CERTIFICATE));
         } finally {
             SSLContext.setDefault(before);
             https.stop(0);

@@ -84,9 +84,8 @@ class DashboardBrowserTest {
 
     @Test
     void theDashboardAsksForTheTokenAndKeepsItInItsTab(@TempDir Path directory) throws Exception {
-        Path token = directory.resolve("token");
-        try (DevNode node = DevNode.start(directory, "--rpc-token-file", token.toString())) {
-            String secret = Files.readString(token).strip();
+        try (DevNode node = DevNode.start(directory, "--rpc-behind-proxy")) {
+            String secret = OperatorTokens.of(node.member().rpc()).orElseThrow();
             try (BrowserScript script = BrowserScript.start(installed, "token.js", node.member(), secret)) {
                 script.awaitSuccess();
             }

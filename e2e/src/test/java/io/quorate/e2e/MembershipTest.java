@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import io.quorate.cli.rpc.RpcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -184,7 +185,7 @@ class MembershipTest {
 
     /** Writes one value after the other. Each must become final. */
     private static int write(Rpc client, ChainId chain, AtomicBoolean ended) throws Exception {
-        QuorateClient node = QuorateClient.at(client.url().toString());
+        QuorateClient node = new QuorateClient(RpcClient.at(client.url().toString()).connection());
         int count = 0;
         while (!ended.get()) {
             count++;

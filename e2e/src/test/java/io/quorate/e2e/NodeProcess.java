@@ -60,6 +60,7 @@ final class NodeProcess implements AutoCloseable {
                 .removeIf(variable -> variable.startsWith("QUORATE_")
                         || variable.endsWith("JAVA_OPTIONS")
                         || variable.equals("JAVA_TOOL_OPTIONS"));
+        builder.environment().put("XDG_STATE_HOME", OperatorTokens.STATE_HOME.toString());
         return new NodeProcess(builder.start(), out, err);
     }
 

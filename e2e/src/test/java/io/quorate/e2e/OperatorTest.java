@@ -1,5 +1,6 @@
 package io.quorate.e2e;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a chain with secret keys, only the operator may use the node's keys (operations.md, HTTP). */
+/** On a chain with secret keys, a call from the node's machine needs a token too (rpc-access.md, Who may call). */
 class OperatorTest {
     @Test
     void onlyCommandsOfTheNodesUserFindTheOperatorsToken(@TempDir Path directory, @TempDir Path elsewhere)
@@ -42,16 +43,17 @@ class OperatorTest {
             assertThat(own.status()).as(own.toString()).isZero();
             assertThat(own.out()).contains("registered mine");
 
-            JsonNode byCurl = client.answer("kv.put", Map.of("key", "k", "value", "v"));
-            assertThat(byCurl.at("/error/code").intValue()).isEqualTo(-32007);
+            Rpc anonymous = client.with(Optional.empty());
+            assertThat(anonymous.post(Rpc.body("kv.put", Map.of("key", "k", "value", "v"))).status()).isEqualTo(401);
+            assertThat(anonymous.post(Rpc.body("chain.head", Map.of())).status()).isEqualTo(401);
 
             Shell other = Shell.in(elsewhere);
-            Programs.Ran withoutToken = other.run(register);
+            String anotherUser = "unset XDG_STATE_HOME; ";
+            Programs.Ran withoutToken = other.run(anotherUser + register);
             assertThat(withoutToken.status()).isEqualTo(1);
             assertThat(withoutToken.err())
-                    .contains("rpc-token", "--rpc-token-file")
-                    .containsOnlyOnce("system.register");
-            Programs.Ran withToken = other.run("quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
+                    .contains("authentication failed", "--rpc-token-file");
+            Programs.Ran withToken = other.run(anotherUser + "quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
                     + machine.resolve("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();
         }

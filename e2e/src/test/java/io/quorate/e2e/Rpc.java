@@ -1,5 +1,7 @@
 package io.quorate.e2e;
 
+import java.util.function.Supplier;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -18,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A JSON-RPC client for one node that shares no code with the node. Thread-safe. */
+/** A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one. Thread-safe. */
 final class Rpc {
     static final JsonMapper JSON = new JsonMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -30,7 +32,19 @@ final class Rpc {
             .build();
     private final URI url;
 
+    private final Supplier<Optional<String>> token;
+
     Rpc(int port) {
+        this(port, () -> OperatorTokens.of(port));
+    }
+
+    /** A client that sends this token, or none, instead. */
+    Rpc with(Optional<String> other) {
+        return new Rpc(url.getPort(), () -> other);
+    }
+
+    private Rpc(int port, Supplier<Optional<String>> token) {
+        this.token = token;
         this.url = URI.create("http://127.0.0.1:" + port + "/");
     }
 
@@ -60,6 +74,7 @@ final class Rpc {
     }
 
     private Answer send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        token.get().ifPresent(secret -> request.header("Authorization", "Bearer " + secret));
         HttpResponse<String> response =
                 http.send(request.timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(response.statusCode(), response.body());

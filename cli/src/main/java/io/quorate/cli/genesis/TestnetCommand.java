@@ -238,8 +238,7 @@ public final class TestnetCommand implements Callable<Integer> {
         StringBuilder text = new StringBuilder(
                 "# Runs all validators on one machine, from the image quorate (docker build -t quorate .):"
                         + " docker compose up\n"
-                        + "# RPC and metrics are published on this machine's loopback only. Commands that act with a"
-                        + " node's keys take\n"
+                        + "# RPC and metrics are published on this machine's loopback only, without TLS. Commands take\n"
                         + "# --rpc-token-file validator-1/data/rpc-token, and so on.\n"
                         + "services:\n");
         IntStream.range(0, machines.size()).forEach(i -> {
@@ -253,7 +252,7 @@ public final class TestnetCommand implements Callable<Integer> {
                     .append("    environment:\n")
                     .append("      QUORATE_BASE_PATH: /quorate/data\n")
                     .append("      QUORATE_RPC_EXTERNAL: \"true\"\n")
-                    .append("      QUORATE_RPC_METHODS: unsafe\n")
+                    .append("      QUORATE_RPC_BEHIND_PROXY: \"true\"\n")
                     .append("      QUORATE_PROMETHEUS_EXTERNAL: \"true\"\n")
                     .append("    ports:\n")
                     .append("      - \"" + (30_333 + i) + ":30333\"\n")

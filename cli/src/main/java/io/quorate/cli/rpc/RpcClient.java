@@ -169,7 +169,7 @@ public record RpcClient(RpcConnection connection) {
     }
 
     private static String shown(URI url) {
-        String text = url.toString();
+        String text = RpcConnection.redacted(url.toString());
         return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     }
 }

@@ -70,8 +70,11 @@ public final class TokenFile {
      * the user has no home directory.
      */
     public static Optional<Path> ofPort(int port) {
-        return Optional.of(Path.of(
-                        System.getProperty("user.home"), ".local", "state", "quorate", "rpc-" + port + ".token"))
-                .filter(Path::isAbsolute);
+        return Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
+                .map(Path::of)
+                .filter(Path::isAbsolute)
+                .or(() -> Optional.of(Path.of(System.getProperty("user.home"), ".local", "state")))
+                .filter(Path::isAbsolute)
+                .map(state -> state.resolve("quorate").resolve("rpc-" + port + ".token"));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.cli;
 
-import io.quorate.cli.keys.TokenCommand;
 import io.quorate.cli.audit.ForensicsCommand;
 import io.quorate.cli.audit.ReceiptCommand;
 import io.quorate.cli.audit.VerifyCommand;
@@ -16,6 +15,7 @@ import io.quorate.cli.devnet.DevnetCommand;
 import io.quorate.cli.genesis.GenesisCommand;
 import io.quorate.cli.genesis.TestnetCommand;
 import io.quorate.cli.keys.KeyCommand;
+import io.quorate.cli.keys.TokenCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.simulate.ReplayCommand;

@@ -161,7 +161,10 @@ final class FailoverCall {
             }
             failures.add(e);
         } catch (IOException e) {
-            boolean received = sent && !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException || AccessException.isPermanent(e));
+            boolean received = sent
+                    && !(e instanceof ConnectException
+                            || e instanceof HttpConnectTimeoutException
+                            || AccessException.isPermanent(e));
             if (received && !kind.isIdempotent()) {
                 throw e;
             }

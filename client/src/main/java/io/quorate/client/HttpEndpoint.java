@@ -1,7 +1,5 @@
 package io.quorate.client;
 
-import javax.net.ssl.SSLException;
-import java.nio.charset.StandardCharsets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -11,6 +9,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingDeque;
@@ -20,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -162,7 +162,7 @@ final class HttpEndpoint {
             connect(connection);
         }
         ClassicHttpRequest request = new BasicClassicHttpRequest("POST", url);
-        request.setAuthority(new URIAuthority(url.getHost(), url.getPort())); 
+        request.setAuthority(new URIAuthority(url.getHost(), url.getPort()));
         request.setHeader("Content-Type", "application/json");
         // Asked for after connecting: a node that has just restarted has written its new token by then.
         Optional<String> token = node.token().get();
@@ -178,13 +178,16 @@ final class HttpEndpoint {
             throw new IOException("the response exceeds " + maxBytes + " bytes");
         }
         return new Exchange(
-                new Response(response.getCode(), redacted(response.getCode(), body, token)), HTTP.keepAlive(request, response, connection.http(), context));
+                new Response(response.getCode(), redacted(response.getCode(), body, token)),
+                HTTP.keepAlive(request, response, connection.http(), context));
     }
 
     /** An error page may repeat the request's headers, and its text ends up in messages. */
     private static byte[] redacted(int status, byte[] body, Optional<String> token) {
         return token.filter(secret -> status != 200 && !secret.isEmpty())
-                .map(secret -> new String(body, StandardCharsets.UTF_8).replace(secret, "[token]").getBytes(StandardCharsets.UTF_8))
+                .map(secret -> new String(body, StandardCharsets.UTF_8)
+                        .replace(secret, "[token]")
+                        .getBytes(StandardCharsets.UTF_8))
                 .orElse(body);
     }
 
@@ -216,7 +219,8 @@ final class HttpEndpoint {
         } catch (SSLException e) {
             throw AccessException.ofHandshake(e)
                     .<IOException>map(access -> access)
-                    .orElseGet(() -> (IOException) new ConnectException("connection lost during the TLS handshake").initCause(e));
+                    .orElseGet(() -> (IOException)
+                            new ConnectException("connection lost during the TLS handshake").initCause(e));
         }
         return socket;
     }

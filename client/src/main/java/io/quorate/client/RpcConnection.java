@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.receipt.ReceiptJson;
@@ -11,6 +10,7 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A JSON-RPC 2.0 connection over HTTP to one node at a time. Responses are not verified. Java's proxy settings are
@@ -44,7 +44,9 @@ public final class RpcConnection {
         /** @throws IllegalArgumentException if it is not an HTTP URL, or the token has a line break */
         public Node {
             url = uri(url.toString());
-            if (token.get().filter(text -> text.contains("\n") || text.contains("\r")).isPresent()) {
+            if (token.get()
+                    .filter(text -> text.contains("\n") || text.contains("\r"))
+                    .isPresent()) {
                 throw new IllegalArgumentException("the token must not contain a line break");
             }
         }
@@ -156,7 +158,8 @@ public final class RpcConnection {
                 return uri.getPath().isEmpty() ? uri.resolve("/") : uri;
             }
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\": " + e.getReason()); // the cause would repeat the whole URL
+            throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\": "
+                    + e.getReason()); // the cause would repeat the whole URL
         }
         throw new IllegalArgumentException("invalid node URL \"" + redacted(url) + "\"");
     }

@@ -26,8 +26,6 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -129,7 +127,10 @@ class HttpEndpointTest {
         try (Socket socket = server.accept()) {
             assertThat(socket.getInputStream().read()).as("a TLS handshake").isEqualTo(22);
             socket.getOutputStream().write(OK.getBytes(US_ASCII));
-            assertThatThrownBy(call::get).cause().isInstanceOfSatisfying(AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.TLS));
+            assertThatThrownBy(call::get)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.TLS));
         }
     }
 
@@ -176,11 +177,20 @@ class HttpEndpointTest {
         https.start();
         SSLContext.setDefault(context);
         try {
-            Function<String, HttpEndpoint> at = host -> new HttpEndpoint(new RpcConnection.Node(URI.create("https://" + host + ":" + https.getAddress().getPort() + "/"), Optional.empty()), 100);
+            Function<String, HttpEndpoint> at = host -> new HttpEndpoint(
+                    new RpcConnection.Node(
+                            URI.create(
+                                    "https://" + host + ":" + https.getAddress().getPort() + "/"),
+                            Optional.empty()),
+                    100);
             HttpEndpoint right = at.apply("user@127.0.0.1");
             assertThat(post(right).get().status()).isEqualTo(204);
             assertThat(post(right).get().status()).isEqualTo(204);
-            assertThatThrownBy(post(at.apply("localhost"))::get).cause().isInstanceOfSatisfying(AccessException.class, e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.CERTIFICATE));
+            assertThatThrownBy(post(at.apply("localhost"))::get)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            AccessException.class,
+                            e -> assertThat(e.reason()).isEqualTo(AccessException.Reason.CERTIFICATE));
         } finally {
             SSLContext.setDefault(before);
             https.stop(0);

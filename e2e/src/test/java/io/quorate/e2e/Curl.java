@@ -1,10 +1,10 @@
 package io.quorate.e2e;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -28,8 +28,10 @@ final class Curl {
     /** Like the command in the README, but with the body from standard input. */
     JsonNode post(String body) throws Exception {
         String url = "http://127.0.0.1:" + node.rpc() + "/";
-        List<String> command = new ArrayList<>(List.of(program.toString(), "-sS", "--noproxy", "*", url, "--data-binary", "@-"));
-        OperatorTokens.of(node.rpc()).ifPresent(secret -> command.addAll(List.of("-H", "Authorization: Bearer " + secret)));
+        List<String> command =
+                new ArrayList<>(List.of(program.toString(), "-sS", "--noproxy", "*", url, "--data-binary", "@-"));
+        OperatorTokens.of(node.rpc())
+                .ifPresent(secret -> command.addAll(List.of("-H", "Authorization: Bearer " + secret)));
         Programs.Ran ran = Programs.run(directory, body, command);
         assertThat(ran.status()).as(ran.toString()).isZero();
         return Rpc.JSON.readTree(ran.out());

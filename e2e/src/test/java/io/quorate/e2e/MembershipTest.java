@@ -1,11 +1,11 @@
 package io.quorate.e2e;
 
-import io.quorate.cli.rpc.RpcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.Submission;
 import io.quorate.client.TransactionBuilder;
@@ -185,7 +185,8 @@ class MembershipTest {
 
     /** Writes one value after the other. Each must become final. */
     private static int write(Rpc client, ChainId chain, AtomicBoolean ended) throws Exception {
-        QuorateClient node = new QuorateClient(RpcClient.at(client.url().toString()).connection());
+        QuorateClient node =
+                new QuorateClient(RpcClient.at(client.url().toString()).connection());
         int count = 0;
         while (!ended.get()) {
             count++;

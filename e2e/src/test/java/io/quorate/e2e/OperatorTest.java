@@ -1,13 +1,12 @@
 package io.quorate.e2e;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,17 +43,20 @@ class OperatorTest {
             assertThat(own.out()).contains("registered mine");
 
             Rpc anonymous = client.with(Optional.empty());
-            assertThat(anonymous.post(Rpc.body("kv.put", Map.of("key", "k", "value", "v"))).status()).isEqualTo(401);
-            assertThat(anonymous.post(Rpc.body("chain.head", Map.of())).status()).isEqualTo(401);
+            assertThat(anonymous
+                            .post(Rpc.body("kv.put", Map.of("key", "k", "value", "v")))
+                            .status())
+                    .isEqualTo(401);
+            assertThat(anonymous.post(Rpc.body("chain.head", Map.of())).status())
+                    .isEqualTo(401);
 
             Shell other = Shell.in(elsewhere);
             String anotherUser = "unset XDG_STATE_HOME; ";
             Programs.Ran withoutToken = other.run(anotherUser + register);
             assertThat(withoutToken.status()).isEqualTo(1);
-            assertThat(withoutToken.err())
-                    .contains("authentication failed", "--rpc-token-file");
-            Programs.Ran withToken = other.run(anotherUser + "quorate kv put k v --rpc " + client.url() + " --rpc-token-file "
-                    + machine.resolve("data/rpc-token"));
+            assertThat(withoutToken.err()).contains("authentication failed", "--rpc-token-file");
+            Programs.Ran withToken = other.run(anotherUser + "quorate kv put k v --rpc " + client.url()
+                    + " --rpc-token-file " + machine.resolve("data/rpc-token"));
             assertThat(withToken.status()).as(withToken.toString()).isZero();
         }
     }

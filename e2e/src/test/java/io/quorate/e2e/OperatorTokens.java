@@ -20,7 +20,8 @@ final class OperatorTokens {
     private static Path stateHome() {
         try {
             Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
-            System.setProperty("user.home", Files.createTempDirectory(target, "home").toString());
+            System.setProperty(
+                    "user.home", Files.createTempDirectory(target, "home").toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -30,7 +31,8 @@ final class OperatorTokens {
     /** The token of the node at this port. A development chain's node on the loopback has none. */
     static Optional<String> of(int port) {
         try {
-            return Optional.of(Files.readString(TokenFile.ofPort(port).orElseThrow()).strip());
+            return Optional.of(
+                    Files.readString(TokenFile.ofPort(port).orElseThrow()).strip());
         } catch (IOException e) {
             return Optional.empty();
         }

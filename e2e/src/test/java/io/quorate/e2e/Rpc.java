@@ -1,7 +1,5 @@
 package io.quorate.e2e;
 
-import java.util.function.Supplier;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -19,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A JSON-RPC client for one node that shares no code with the node. It sends the operator's token, if there is one. Thread-safe. */
 final class Rpc {

@@ -36,7 +36,8 @@ record Shell(Path directory, Path bash) {
         Files.writeString(
                 script,
                 "set -euo pipefail\ncd '" + directory + "'\nexport XDG_DATA_HOME='"
-                        + directory.resolve(".local/share") + "' XDG_STATE_HOME='" + OperatorTokens.STATE_HOME + "' PATH='" + directory.resolve("bin")
+                        + directory.resolve(".local/share") + "' XDG_STATE_HOME='" + OperatorTokens.STATE_HOME
+                        + "' PATH='" + directory.resolve("bin")
                         + "':$PATH no_proxy='*'\n" + lines);
         return Programs.run(directory, "", List.of(bash.toString(), script.toString()), 10);
     }

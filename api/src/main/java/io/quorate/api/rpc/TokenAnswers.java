@@ -10,8 +10,13 @@ public final class TokenAnswers {
     /** A named token of one node. */
     public record Token(
             @Doc("the token's name") String name,
-            @Doc("each is read, submit, vote:INSTANCE or admin") List<String> scopes,
-            @Doc("when it was created, in milliseconds since 1970") long createdMillis,
+
+            @Doc("each is read, submit, vote:INSTANCE or admin")
+            List<String> scopes,
+
+            @Doc("when it was created, in milliseconds since 1970")
+            long createdMillis,
+
             @Doc("the name of the token that created it") String createdBy) {
         /** Copies the list. */
         public Token {

@@ -1,6 +1,5 @@
 package io.quorate.cli.audit;
 
-import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.BlockPage;
@@ -15,6 +14,7 @@ import io.quorate.api.rpc.ErrorCode;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.rpc.LedgerAnswers.Totals;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.AccessException;
 import io.quorate.client.Consistency;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
@@ -206,7 +206,8 @@ final class PeerWitness implements Witness {
                                 method + " failed at " + client.shown() + ": " + e.getMessage(), e);
                     }
                 } catch (IOException e) {
-                    if (left == 1 || AccessException.isPermanent(e)) { throw client.unreachable(e);
+                    if (left == 1 || AccessException.isPermanent(e)) {
+                        throw client.unreachable(e);
                     }
                 }
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);

@@ -1,13 +1,12 @@
 package io.quorate.cli.bench;
 
-import io.quorate.client.RpcConnection;
-import io.quorate.cli.rpc.CredentialOptions;
-import io.quorate.cli.rpc.Credentials;
-import picocli.CommandLine.Mixin;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.bench.BenchOptions.Pace;
+import io.quorate.cli.rpc.CredentialOptions;
+import io.quorate.cli.rpc.Credentials;
+import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.OperatorException;
@@ -24,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;

@@ -1,11 +1,10 @@
 package io.quorate.cli.bench;
 
-import io.quorate.cli.rpc.RpcClient;
-import java.util.Optional;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.ChainProbe.Found;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.transport.Transport;
 import io.quorate.protocol.types.BlockTime;
@@ -17,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +116,7 @@ record BenchRun(
             answers.put(pool, onLoop(() -> ChainProbe.ask(pool)));
         }
         Map<NettyHttpPool, Found.Chain> chains = new LinkedHashMap<>();
- String advice = "start a node, or specify another with --rpc URL";
+        String advice = "start a node, or specify another with --rpc URL";
         for (Map.Entry<NettyHttpPool, CompletableFuture<Found>> each : answers.entrySet()) {
             Found found = each.getValue().join();
             if (found instanceof Found.Chain chain) {
@@ -130,8 +130,7 @@ record BenchRun(
         }
         String unavailableText = String.join(", ", unavailable);
         if (chains.isEmpty()) {
-            throw OperatorException.failure(
-                    "cannot connect to " + unavailableText + ": " + advice);
+            throw OperatorException.failure("cannot connect to " + unavailableText + ": " + advice);
         }
         if (chains.values().stream().map(Found.Chain::id).distinct().count() > 1) {
             throw OperatorException.failure("the --rpc nodes are on different chains: use nodes of a single chain");

@@ -11,8 +11,11 @@ import java.util.function.LongSupplier;
  * transaction executes at most once. Confined to the pools' thread.
  */
 final class FailoverPool implements HttpPool {
-    private static final Set<String> UNAVAILABLE =
-            Set.of(FailureKinds.CONNECTION_REFUSED, FailureKinds.CONNECTION_LOST, FailureKinds.http(502), FailureKinds.http(503));
+    private static final Set<String> UNAVAILABLE = Set.of(
+            FailureKinds.CONNECTION_REFUSED,
+            FailureKinds.CONNECTION_LOST,
+            FailureKinds.http(502),
+            FailureKinds.http(503));
 
     /** A restarted node responds before it has caught up, so it is skipped for this long. */
     private static final long COOLDOWN_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -1,14 +1,14 @@
 package io.quorate.cli.bench;
 
-import io.netty.handler.ssl.NotSslRecordException;
-import javax.net.ssl.SSLHandshakeException;
-import java.security.cert.CertificateException;
-import io.quorate.client.AccessException.Reason;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.client.AccessException.Reason;
+import java.security.cert.CertificateException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Names of failure kinds in the result: codes of the ledger and the RPC, and those defined here. */
 final class FailureKinds {

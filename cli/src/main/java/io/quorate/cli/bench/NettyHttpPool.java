@@ -1,10 +1,5 @@
 package io.quorate.cli.bench;
 
-import io.quorate.node.config.OperatorException;
-import javax.net.ssl.SSLException;
-import io.quorate.client.Authorities;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -26,7 +21,11 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.quorate.client.Authorities;
+import io.quorate.node.config.OperatorException;
 import io.quorate.node.transport.Transport;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -35,6 +34,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 
 /** Persistent HTTP/1.1 connections on one Netty event loop. Each connection carries one request at a time. */
 final class NettyHttpPool implements HttpPool {
@@ -97,7 +97,8 @@ final class NettyHttpPool implements HttpPool {
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
- tls.ifPresent(context -> channel.pipeline().addLast(context.newHandler(channel.alloc(), node.host(), node.port())));
+                        tls.ifPresent(context -> channel.pipeline()
+                                .addLast(context.newHandler(channel.alloc(), node.host(), node.port())));
                         channel.pipeline()
                                 .addLast(new HttpClientCodec())
                                 .addLast(new HttpObjectAggregator(MAX_RESPONSE_BYTES))
@@ -107,8 +108,8 @@ final class NettyHttpPool implements HttpPool {
                 .connect()
                 .addListener(connected -> {
                     if (connected.isSuccess()) {
- // Read for each connection: a node that restarts replaces the operator's token.
- connection.token = node.node().token().get();
+                        // Read for each connection: a node that restarts replaces the operator's token.
+                        connection.token = node.node().token().get();
                         connection.write(exchange, body);
                     } else {
                         boolean refused = connected.cause() instanceof ConnectException;
@@ -171,8 +172,8 @@ final class NettyHttpPool implements HttpPool {
                     .set(HttpHeaderNames.HOST, node.authority())
                     .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
                     .set(HttpHeaderNames.CONTENT_LENGTH, body.length);
- token.ifPresent(secret -> request.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + secret));
- var unused = open.writeAndFlush(request).addListener(written -> {
+            token.ifPresent(secret -> request.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + secret));
+            var unused = open.writeAndFlush(request).addListener(written -> {
                 if (!written.isSuccess()) {
                     // Deferred, because this may run inside post().
                     loop.execute(() -> lost(FailureKinds.of(written.cause())));
@@ -208,11 +209,13 @@ final class NettyHttpPool implements HttpPool {
         }
 
         @Override
-        public void channelInactive(ChannelHandlerContext context) { lost(FailureKinds.CONNECTION_LOST);
+        public void channelInactive(ChannelHandlerContext context) {
+            lost(FailureKinds.CONNECTION_LOST);
         }
 
         @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) { lost(FailureKinds.of(cause));
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            lost(FailureKinds.of(cause));
         }
 
         private void lost(String kind) {

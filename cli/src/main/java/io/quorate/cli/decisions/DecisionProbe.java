@@ -1,6 +1,5 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
@@ -11,6 +10,7 @@ import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.transactions.SecretBallot;
 import io.quorate.client.About;
+import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.ledger.decisions.Decision;

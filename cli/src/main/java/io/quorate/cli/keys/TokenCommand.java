@@ -78,12 +78,14 @@ public final class TokenCommand implements Callable<Integer> {
             @Option(
                             names = "--from",
                             paramLabel = "FILE",
-                            description = "Use the secret in this file, so that one token works at several of your nodes.")
+                            description =
+                                    "Use the secret in this file, so that one token works at several of your nodes.")
                     Optional<Path> from,
             @Mixin ClientOptions node)
             throws InterruptedException {
         if (out.isPresent() == from.isPresent()) {
-            throw OperatorException.usage("give either --out FILE for a new secret, or --from FILE for an existing one");
+            throw OperatorException.usage(
+                    "give either --out FILE for a new secret, or --from FILE for an existing one");
         }
         RpcClient client = node.client();
         String secret = from.map(TokenFile::read).orElseGet(TokenFile::random);
@@ -141,7 +143,8 @@ public final class TokenCommand implements Callable<Integer> {
             name = "revoke",
             header = "Revoke a token at once, and close its WebSockets.",
             footer = {"", "Example:", "  quorate token revoke ci"})
-    int revoke(@Parameters(paramLabel = "NAME", description = "The token's name.") String name, @Mixin ClientOptions node)
+    int revoke(
+            @Parameters(paramLabel = "NAME", description = "The token's name.") String name, @Mixin ClientOptions node)
             throws InterruptedException {
         Token token = node.client().call("token.revoke", Json.object().put("name", name), Token.class);
         if (!node.printed(token, terminal)) {

@@ -7,7 +7,8 @@ import picocli.CommandLine.Option;
 /** Options for the token and the certificate authority. */
 public final class CredentialOptions {
     /** The help of {@code --rpc-ca-file}. */
-    public static final String CA_FILE = "PEM file of the certificate authorities to trust for https URLs. Default: Java's.";
+    public static final String CA_FILE =
+            "PEM file of the certificate authorities to trust for https URLs. Default: Java's.";
 
     @Option(
             names = "--rpc-token-file",

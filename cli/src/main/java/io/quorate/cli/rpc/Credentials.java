@@ -48,7 +48,11 @@ public final class Credentials {
         return secret.isEmpty() ? Optional.empty() : Optional.of(() -> Optional.of(secret));
     }
 
-    /** @throws OperatorException if the text is not an HTTP URL */
+    /**
+     * The node at a URL, with these credentials.
+     *
+     * @throws OperatorException if the text is not an HTTP URL
+     */
     public RpcConnection.Node at(String url) {
         try {
             URI parsed = new RpcConnection.Node(url, Optional.empty()).url();

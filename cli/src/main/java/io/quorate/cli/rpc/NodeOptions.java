@@ -1,13 +1,10 @@
 package io.quorate.cli.rpc;
 
-import picocli.CommandLine.Mixin;
 import io.quorate.api.text.Durations;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.config.TokenFile;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that say which node to call. */

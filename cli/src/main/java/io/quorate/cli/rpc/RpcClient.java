@@ -1,26 +1,23 @@
 package io.quorate.cli.rpc;
 
-import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.text.Durations;
+import io.quorate.client.AccessException;
 import io.quorate.client.Consistency;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcConnection;
 import io.quorate.client.RpcErrorException;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.config.TokenFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpTimeoutException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Calls a node's JSON-RPC, with failover. Reports every failure as an OperatorException. Thread-safe. */

@@ -1,6 +1,5 @@
 package io.quorate.cli.status;
 
-import io.quorate.client.AccessException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
@@ -13,6 +12,7 @@ import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.LiveScreen;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.AccessException;
 import io.quorate.client.RpcErrorException;
 import io.quorate.protocol.types.PeerId;
 import java.io.IOException;

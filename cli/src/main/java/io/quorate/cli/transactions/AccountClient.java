@@ -1,6 +1,5 @@
 package io.quorate.cli.transactions;
 
-import io.quorate.client.AccessException;
 import io.quorate.api.genesis.GenesisFormat;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
@@ -18,6 +17,7 @@ import io.quorate.chain.staking.StakingOperation;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
+import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
 import io.quorate.client.Submission;

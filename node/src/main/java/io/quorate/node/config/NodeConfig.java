@@ -142,7 +142,9 @@ public record NodeConfig(
     public record Rpc(
             InetSocketAddress listen,
             int votesPerMinute,
-            Optional<Tls> tls, boolean behindProxy, boolean isPublic,
+            Optional<Tls> tls,
+            boolean behindProxy,
+            boolean isPublic,
             List<String> hosts,
             List<String> origins,
             int connections) {
@@ -200,7 +202,9 @@ public record NodeConfig(
         Rpc rpc = new Rpc(
                 listen(settings.get(Setting.RPC_EXTERNAL), settings.get(Setting.RPC_PORT)),
                 settings.get(Setting.VOTES_PER_MINUTE),
-                tls(settings, problems), settings.get(Setting.RPC_BEHIND_PROXY), settings.get(Setting.RPC_PUBLIC),
+                tls(settings, problems),
+                settings.get(Setting.RPC_BEHIND_PROXY),
+                settings.get(Setting.RPC_PUBLIC),
                 settings.get(Setting.RPC_HOSTS),
                 settings.get(Setting.RPC_ORIGINS),
                 settings.get(Setting.RPC_CONNECTIONS));
@@ -275,7 +279,9 @@ public record NodeConfig(
         Optional<Path> key = settings.find(Setting.RPC_TLS_KEY);
         if (certificate.isPresent() != key.isPresent()) {
             problems.add("--rpc-tls-cert and --rpc-tls-key belong together: give both");
-        } else if (certificate.isEmpty() && settings.get(Setting.RPC_EXTERNAL) && !settings.get(Setting.RPC_BEHIND_PROXY)) {
+        } else if (certificate.isEmpty()
+                && settings.get(Setting.RPC_EXTERNAL)
+                && !settings.get(Setting.RPC_BEHIND_PROXY)) {
             problems.add(settings.origin(Setting.RPC_EXTERNAL)
                     + ": RPC beyond loopback needs TLS: give --rpc-tls-cert and --rpc-tls-key, or --rpc-behind-proxy if a"
                     + " proxy provides it");

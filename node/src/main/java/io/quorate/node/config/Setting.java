@@ -104,8 +104,9 @@ public record Setting<T>(
                     + "development chains.");
     static final Setting<Integer> RPC_PORT =
             of("rpc-port", "PORT", SettingTypes.PORT, "9944", "The port of JSON-RPC and /health.");
-    static final Setting<Boolean> RPC_EXTERNAL =
-            flag("rpc-external", "Serve RPC on all interfaces, not only on loopback. Needs --rpc-tls-cert or --rpc-behind-proxy.");
+    static final Setting<Boolean> RPC_EXTERNAL = flag(
+            "rpc-external",
+            "Serve RPC on all interfaces, not only on loopback. Needs --rpc-tls-cert or --rpc-behind-proxy.");
     static final Setting<Path> RPC_TLS_CERT = of(
             "rpc-tls-cert",
             "FILE",

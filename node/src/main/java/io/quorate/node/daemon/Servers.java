@@ -21,13 +21,9 @@ import io.quorate.node.transport.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +43,7 @@ final class Servers implements AutoCloseable {
     private final RpcAccess access;
 
     private Servers(Node node, RpcServer rpc, MetricsServer metrics, RpcAccess access) {
- this.access = access;
+        this.access = access;
         this.node = node;
         this.rpc = rpc;
         this.metrics = metrics;
@@ -121,7 +117,6 @@ final class Servers implements AutoCloseable {
     private static RpcConfig settings(NodeConfig.Rpc rpc) {
         return RpcConfig.at(rpc.listen())
                 .withVotesPerMinute(rpc.votesPerMinute())
-                
                 .withHttp(HttpLimits.DEFAULT.withConnections(OpenFiles.connections(rpc.connections())));
     }
 

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsDetector extends OptionalSslHandler {
     private static final String TEXT = "a plain HTTP request was sent to an HTTPS port: use https://\n";
-    private static final String REFUSAL = "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n"
-            + "Content-Length: " + TEXT.length() + "\r\n\r\n" + TEXT;
+    private static final String REFUSAL =
+            "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n" + "Content-Length: "
+                    + TEXT.length() + "\r\n\r\n" + TEXT;
 
     private final boolean loopback;
 

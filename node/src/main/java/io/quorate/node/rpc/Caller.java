@@ -1,9 +1,8 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
-import java.util.Optional;
 
 /** The sender of one request body. */
 public interface Caller {

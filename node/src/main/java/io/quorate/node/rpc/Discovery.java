@@ -1,10 +1,10 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.node.rpc.access.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

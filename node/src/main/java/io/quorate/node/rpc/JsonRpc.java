@@ -50,7 +50,12 @@ public final class JsonRpc {
      * @param shedding the current divisor of a remote batch's CPU time limit
      * @throws IllegalArgumentException if two methods have the same name
      */
-    public JsonRpc(Collection<RpcMethod> methods, Permissions permissions, int maxBatch, LongSupplier cpuNanos, IntSupplier shedding) {
+    public JsonRpc(
+            Collection<RpcMethod> methods,
+            Permissions permissions,
+            int maxBatch,
+            LongSupplier cpuNanos,
+            IntSupplier shedding) {
         for (RpcMethod method : methods) {
             if (this.methods.put(method.name(), method) != null) {
                 throw new IllegalArgumentException("duplicate RPC method: " + method.name());

@@ -20,7 +20,12 @@ public record Permissions(UnaryOperator<String> fullName) {
     /** Needs no arguments, so that a caller without the scope cannot make the node check them. */
     void checkScope(RpcMethod method, Rights rights) throws RpcException {
         if (!rights.has(method.scope())) {
-            throw denied(method, rights, method.scope() == Scope.VOTE ? Rights.voteAs("INSTANCE") : method.scope().label());
+            throw denied(
+                    method,
+                    rights,
+                    method.scope() == Scope.VOTE
+                            ? Rights.voteAs("INSTANCE")
+                            : method.scope().label());
         }
     }
 
@@ -28,7 +33,8 @@ public record Permissions(UnaryOperator<String> fullName) {
         Rights rights = call.caller().rights();
         if (method.scope() == Scope.VOTE && !rights.has(Scope.ADMIN)) {
             List<String> instances = call.values().findValuesAsText(INSTANCE);
-            Optional<String> missing = rights.missingToVoteAs(instances.stream().map(fullName).toList());
+            Optional<String> missing =
+                    rights.missingToVoteAs(instances.stream().map(fullName).toList());
             if (missing.isPresent()) {
                 throw denied(method, rights, QuotedName.shown(missing.get()));
             }

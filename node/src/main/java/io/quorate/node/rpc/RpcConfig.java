@@ -1,13 +1,13 @@
 package io.quorate.node.rpc;
 
-import java.util.function.Supplier;
 import io.netty.handler.ssl.SslContext;
-import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.http.HttpLimits;
+import io.quorate.node.rpc.access.Tokens;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Configuration of the RPC server.

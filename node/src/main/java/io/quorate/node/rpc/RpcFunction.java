@@ -1,8 +1,8 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.node.rpc.access.Scope;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

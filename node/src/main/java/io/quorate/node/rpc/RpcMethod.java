@@ -1,12 +1,12 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Parameter;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.node.rpc.access.Scope;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -193,8 +193,8 @@ class NodeConfigTest {
     void rpcAccessIsConfigurable() {
         NodeConfig.Rpc closed = config(Map.of()).rpc();
         assertThat(closed.tls()).isEmpty();
- assertThat(closed.isPublic()).isFalse();
- assertThat(closed.isExposed()).isFalse();
+        assertThat(closed.isPublic()).isFalse();
+        assertThat(closed.isExposed()).isFalse();
         assertThat(closed.hosts()).isEmpty();
         assertThat(closed.origins()).isEmpty();
         assertThat(closed.connections()).isEqualTo(1_000);
@@ -229,7 +229,9 @@ class NodeConfigTest {
                     .hasMessageContainingAll("--rpc-external", "--rpc-tls-cert", "--rpc-behind-proxy");
         }
         assertThatThrownBy(() -> config(Map.of("rpc-tls-cert", "/cert.pem"))).hasMessageContaining("give both");
-        NodeConfig.Rpc served = config(Map.of("rpc-external", "true", "rpc-tls-cert", "/cert.pem", "rpc-tls-key", "/key.pem")).rpc();
+        NodeConfig.Rpc served = config(
+                        Map.of("rpc-external", "true", "rpc-tls-cert", "/cert.pem", "rpc-tls-key", "/key.pem"))
+                .rpc();
         assertThat(served.tls()).contains(new NodeConfig.Tls(Path.of("/cert.pem"), Path.of("/key.pem")));
         assertThat(served.isExposed()).isTrue();
         assertThat(config(Map.of("rpc-behind-proxy", "true")).rpc().isExposed()).isTrue();

@@ -25,10 +25,10 @@ class TokenFileTest {
     void aNewFileIsReadableOnlyByItsOwner() throws IOException {
         Path file = directory.resolve("new").resolve("token");
         String token = TokenFile.random();
- TokenFile.create(file, token);
+        TokenFile.create(file, token);
         assertThat(token).matches("[0-9a-f]{64}");
         assertThatThrownBy(() -> TokenFile.create(file, "other")).hasMessageContaining("exists already");
- assertThat(TokenFile.read(file)).isEqualTo(token);
+        assertThat(TokenFile.read(file)).isEqualTo(token);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(TokenFile.random()).isNotEqualTo(token);

@@ -95,8 +95,8 @@ class RefusedStartTest {
     })
     void forADamagedFile(String name, String reason) throws IOException {
         Files.createDirectories(base().resolve("tokens"));
- Files.writeString(base().resolve(name), "damaged");
- assertRefused(Map.of(), reason);
+        Files.writeString(base().resolve(name), "damaged");
+        assertRefused(Map.of(), reason);
     }
 
     @ParameterizedTest

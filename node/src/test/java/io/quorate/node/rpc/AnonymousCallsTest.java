@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -40,7 +40,12 @@ class AnonymousCallsTest {
             Transaction done = transaction(rpc, 0);
             assertThat(rpc.answer(submit(done, 30_000)).at("/result/height").isNumber())
                     .isTrue();
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(
+                    MethodsFixture.of(rpc.node, directory, workers),
+                    new Permissions(name -> name),
+                    100,
+                    () -> 0,
+                    () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
             Caller caller = Caller.overHttp(Origin.named("far"), Rights.DEVELOPER, new ByteBudget(1 << 20).share(0));
@@ -59,7 +64,12 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 1)) {
             Transaction pending = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(
+                    MethodsFixture.of(rpc.node, directory, workers),
+                    new Permissions(name -> name),
+                    100,
+                    () -> 0,
+                    () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.finish(busy::join);
 
@@ -80,7 +90,8 @@ class AnonymousCallsTest {
 
     @Test
     void callersWithoutATokenAddToTheChainNoFasterThanUntrustedPeers() {
-        RpcConfig open = RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
+        RpcConfig open =
+                RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             assertThat(taken(rpc, 40, i -> "10.0.0." + i))
                     .as("one network: half the burst, of which it pays for the blocks too")
@@ -117,7 +128,12 @@ class AnonymousCallsTest {
         try (RpcHarness rpc = new RpcHarness(directory);
                 Workers workers = new Workers(1, 2)) {
             Transaction awaited = transaction(rpc, 0);
-            JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+            JsonRpc calls = new JsonRpc(
+                    MethodsFixture.of(rpc.node, directory, workers),
+                    new Permissions(name -> name),
+                    100,
+                    () -> 0,
+                    () -> 1);
             CompletableFuture<Boolean> busy = new CompletableFuture<>();
             workers.run(Origin.LOOPBACK, busy::join, () -> {});
             CompletableFuture<Optional<byte[]>> answer = calls.answer(
@@ -169,7 +185,8 @@ class AnonymousCallsTest {
 
     @Test
     void aNearlyFullDiskIsKeptForThisMachine() {
-        RpcConfig open = RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
+        RpcConfig open =
+                RpcHarness.defaults().withAccess(RpcHarness.requiring("secret").asPublic());
         try (RpcHarness rpc = new RpcHarness(directory, open).withLedger()) {
             rpc.node.fillDisk();
 

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
@@ -44,7 +44,12 @@ class ConsistentReadsTest {
 
     private void serve(Duration timeout) {
         RpcConfig config = RpcHarness.defaults().withCalls(new RpcConfig.Calls(100, 1, 16, 2, timeout, 1));
-        rpc = new JsonRpc(MethodsFixture.of(node, directory, workers, config), new Permissions(name -> name), 100, () -> 0, () -> 1);
+        rpc = new JsonRpc(
+                MethodsFixture.of(node, directory, workers, config),
+                new Permissions(name -> name),
+                100,
+                () -> 0,
+                () -> 1);
     }
 
     @AfterEach

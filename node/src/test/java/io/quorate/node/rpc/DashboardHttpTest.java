@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -30,8 +28,7 @@ class DashboardHttpTest {
     Path directory;
 
     private static RpcConfig guarded(String token) {
-        return RpcHarness.defaults()
-                .withAccess(RpcHarness.requiring(token));
+        return RpcHarness.defaults().withAccess(RpcHarness.requiring(token));
     }
 
     private static String bearer(String token) {

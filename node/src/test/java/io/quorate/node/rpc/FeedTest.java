@@ -1,10 +1,10 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -92,8 +91,12 @@ class FeedTest {
     @Test
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
-            JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
+            JsonRpc rpc = new JsonRpc(
+                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    new Permissions(name -> name),
+                    1,
+                    () -> 0,
+                    () -> 1);
             Peer lags = new Peer(() -> {});
             AtomicInteger before = new AtomicInteger();
             CountDownLatch notified = new CountDownLatch(1);
@@ -126,8 +129,12 @@ class FeedTest {
         int blocks = 2 * BLOCKS_PER_TURN;
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
-            JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
+            JsonRpc rpc = new JsonRpc(
+                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    new Permissions(name -> name),
+                    1,
+                    () -> 0,
+                    () -> 1);
             Peer peer = new Peer(all::countDown);
             peer.unblocked.countDown();
             Subscriber subscriber = feed.connect(peer, Origin.LOOPBACK, Rights.DEVELOPER, 1 << 20);
@@ -157,8 +164,12 @@ class FeedTest {
             more.countDown();
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
-            JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
+            JsonRpc rpc = new JsonRpc(
+                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    new Permissions(name -> name),
+                    1,
+                    () -> 0,
+                    () -> 1);
             CountDownLatch notified = new CountDownLatch(1);
             Peer peer = new Peer(notified::countDown);
             peer.unblocked.countDown();
@@ -182,8 +193,12 @@ class FeedTest {
         Origin eve = Origin.named("eve");
         budget.charge(eve, Duration.ofSeconds(10).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
-            JsonRpc rpc =
-                    new JsonRpc(RpcFunctions.of(new SubscriptionMethods(feed)).toList(), new Permissions(name -> name), 1, () -> 0, () -> 1);
+            JsonRpc rpc = new JsonRpc(
+                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    new Permissions(name -> name),
+                    1,
+                    () -> 0,
+                    () -> 1);
             Peer indebted = new Peer(() -> {});
             indebted.unblocked.countDown();
             subscribe(rpc, feed.connect(indebted, eve, Rights.DEVELOPER, 1 << 20), 1);

@@ -1,11 +1,11 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.http.HttpLimits;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.port.Application.Refusal;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +95,8 @@ class JsonRpcFuzzTest {
     void everyMutatedBodyGetsAJsonRpcResponse() {
         FakeNode node = new FakeNode();
         Workers workers = new Workers(1, 1);
-        JsonRpc rpc = new JsonRpc(MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+        JsonRpc rpc = new JsonRpc(
+                MethodsFixture.of(node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
         node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("MEMPOOL_FULL", "no room")));
         try (LogCapture log = new LogCapture("io.quorate.node")) {
             for (long seed = 0; seed < 20_000; seed++) {

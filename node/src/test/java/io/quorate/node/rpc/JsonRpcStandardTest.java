@@ -1,7 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Scope;
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +9,8 @@ import io.quorate.api.json.Json;
 import io.quorate.api.json.JsonSchema;
 import io.quorate.api.json.Parameter;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.transport.Origin;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,9 @@ class JsonRpcStandardTest {
                     }),
                     method("overflow", List.of(), values -> {
                         throw new StackOverflowError("on purpose");
-                    })), new Permissions(name -> name), 100,
+                    })),
+            new Permissions(name -> name),
+            100,
             () -> called.size() * JsonRpc.REMOTE_BATCH_CPU_NANOS / 10,
             () -> shedding);
 
@@ -72,7 +74,8 @@ class JsonRpcStandardTest {
                 "",
                 parameters,
                 Json.object(),
-                List.of(), Scope.READ,
+                List.of(),
+                Scope.READ,
                 arguments ->
                         CompletableFuture.completedFuture(new RpcAnswer.Result<>(result.apply(arguments.values()))));
     }

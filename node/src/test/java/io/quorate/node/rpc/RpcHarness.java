@@ -1,7 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.server.TokenMethods;
-import io.quorate.node.rpc.access.Tokens;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,12 +8,14 @@ import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.Ledger;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.rpc.server.RpcServer;
+import io.quorate.node.rpc.server.TokenMethods;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.WorkBudget;
 import java.io.BufferedReader;
@@ -90,8 +90,9 @@ public final class RpcHarness implements AutoCloseable {
         all.addAll(RpcFunctions.of(new SubscriptionMethods(
                         new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks()))))
                 .toList());
-        all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock())).toList());
- return Discovery.withDiscovery(all, "test").stream()
+        all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock()))
+                .toList());
+        return Discovery.withDiscovery(all, "test").stream()
                 .collect(Collectors.toMap(RpcMethod::name, Function.identity()));
     }
 

@@ -165,8 +165,7 @@ class RpcHttpTest {
 
     @Test
     void aConfiguredNameIsServed() {
-        RpcConfig.Access access =
-                RpcConfig.Access.development().allowing(Set.of("node.example"), Set.of());
+        RpcConfig.Access access = RpcConfig.Access.development().allowing(Set.of("node.example"), Set.of());
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.raw(post("node.example:9944", "", HEAD))).contains("HTTP/1.1 200 OK");
             assertThat(rpc.raw(post("other.example", "", HEAD))).contains("HTTP/1.1 403 Forbidden");
@@ -213,14 +212,16 @@ class RpcHttpTest {
 
     @Test
     void aConfiguredTokenIsRequired() {
-        RpcConfig.Access access =
-                RpcHarness.requiring("secret");
+        RpcConfig.Access access = RpcHarness.requiring("secret");
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.post(HEAD).statusCode()).isEqualTo(401);
- assertThat(rpc.post(HEAD).body()).startsWith("a bearer token is required");
- HttpRequest outdated = rpc.request("/").header("Authorization", "Bearer old").POST(BodyPublishers.ofString(HEAD)).build();
- assertThat(rpc.send(outdated).body()).startsWith("invalid token");
- assertThat(rpc.get("/health").body()).doesNotContain("height");
+            assertThat(rpc.post(HEAD).body()).startsWith("a bearer token is required");
+            HttpRequest outdated = rpc.request("/")
+                    .header("Authorization", "Bearer old")
+                    .POST(BodyPublishers.ofString(HEAD))
+                    .build();
+            assertThat(rpc.send(outdated).body()).startsWith("invalid token");
+            assertThat(rpc.get("/health").body()).doesNotContain("height");
             assertThat(rpc.raw(post("localhost", "Authorization: Bearer wrong\r\n", HEAD)))
                     .contains("HTTP/1.1 401 Unauthorized");
             assertThat(rpc.raw(post("localhost", "Authorization: Bearer secret\r\n", HEAD)))
@@ -449,8 +450,7 @@ class RpcHttpTest {
     void anAllowedForeignWebPageNeedsATokenForAdminMethods() {
         String elsewhere = "https://good.example";
         String put = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"kv.put\",\"params\":[\"k\",\"v\"]}";
-        RpcConfig.Access access =
-                RpcConfig.Access.development().allowing(Set.of(), Set.of(elsewhere));
+        RpcConfig.Access access = RpcConfig.Access.development().allowing(Set.of(), Set.of(elsewhere));
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access)).withLedger()) {
             assertThat(from(rpc, elsewhere, put).at("/error/code").intValue()).isEqualTo(-32007);
             assertThat(from(rpc, elsewhere, HEAD).has("result")).isTrue();
@@ -471,7 +471,8 @@ class RpcHttpTest {
                     .header("Authorization", "Bearer secret")
                     .POST(BodyPublishers.ofString(put))
                     .build();
-            assertThat(RpcHarness.parse(rpc.send(authenticated).body()).has("result")).isTrue();
+            assertThat(RpcHarness.parse(rpc.send(authenticated).body()).has("result"))
+                    .isTrue();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +11,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.ballots.Commitment;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.memory.ByteBudget;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.types.BlockTime;
@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -302,7 +301,8 @@ class RpcMethodsTest {
     @Test
     void thePublicMayNeitherUseTheNodesKeysNorChangeIt() {
         Workers workers = new Workers(1, 1);
-        JsonRpc calls = new JsonRpc(MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
+        JsonRpc calls = new JsonRpc(
+                MethodsFixture.of(rpc.node, directory, workers), new Permissions(name -> name), 100, () -> 0, () -> 1);
         for (String method : List.of(
                 "system.register",
                 "system.quorum.vote",

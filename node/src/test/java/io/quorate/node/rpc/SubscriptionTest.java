@@ -471,8 +471,7 @@ class SubscriptionTest {
 
     @Test
     void webSocketsNeedTheTokenToo() {
-        RpcConfig.Access access =
-                RpcHarness.requiring("secret");
+        RpcConfig.Access access = RpcHarness.requiring("secret");
         try (RpcHarness rpc = new RpcHarness(directory, RpcHarness.defaults().withAccess(access))) {
             assertThat(rpc.raw(upgrade("localhost", ""))).contains("HTTP/1.1 401 Unauthorized");
             assertThatThrownBy(() -> new TestSocket(rpc.server.address())).hasMessageContaining("Handshake");

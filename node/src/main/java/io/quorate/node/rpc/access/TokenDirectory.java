@@ -19,12 +19,15 @@ record TokenDirectory(Path path) {
     private static final String SUFFIX = ".json";
     private static final int MAX_BYTES = 1 << 20;
 
-    record Stored(@Doc("the token") Token token, @Doc("the hash of its secret") String sha256) {}
+    record Stored(
+            @Doc("the token") Token token,
+            @Doc("the hash of its secret") String sha256) {}
 
     /** @param reader throws an {@link IllegalArgumentException} for an invalid token */
     void forEach(Consumer<Stored> reader) {
         for (Path file : FileErrors.explain("cannot list the tokens in " + path, this::files)) {
-            byte[] bytes = FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
+            byte[] bytes =
+                    FileErrors.explain("cannot read token file " + file, () -> PrivateFile.read(file, MAX_BYTES));
             try {
                 Stored stored = Json.parse(Json.read(bytes), Stored.class);
                 if (!file.equals(file(stored.token().name()))) {

@@ -113,7 +113,11 @@ public final class Tokens {
                 .toList();
     }
 
-    /** @throws IllegalArgumentException if the token is invalid, is not new, or is one too many */
+    /**
+     * Stores a token, and accepts it from now on.
+     *
+     * @throws IllegalArgumentException if the token is invalid, is not new, or is one too many
+     */
     public synchronized void create(Token token, String sha256) throws IOException {
         checkNew(token, sha256);
         Entry entry = new Entry(token);
@@ -130,7 +134,9 @@ public final class Tokens {
                         + " digit");
         require(!token.name().equals(OPERATOR), "the name \"operator\" is reserved: choose another");
         require(HASH.matcher(sha256).matches(), "a hash has 64 lower-case hexadecimal digits");
-        require(hashOf(token.name()).isEmpty(), "token \"" + token.name() + "\" exists: revoke it, or choose another name");
+        require(
+                hashOf(token.name()).isEmpty(),
+                "token \"" + token.name() + "\" exists: revoke it, or choose another name");
         require(!byHash.containsKey(sha256), "another token has this secret: use a new one");
         require(byHash.size() <= MAX_TOKENS, "this node has too many tokens: revoke one");
     }
@@ -147,7 +153,8 @@ public final class Tokens {
      * @throws IOException if its file remains; the token is then revoked until the node stops
      */
     public synchronized Optional<Token> revoke(String name) throws IOException {
-        Optional<Entry> entry = hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::remove);
+        Optional<Entry> entry =
+                hashOf(name).filter(any -> !name.equals(OPERATOR)).map(byHash::remove);
         entry.ifPresent(Entry::revoke);
         if (entry.isPresent() && directory.isPresent()) {
             directory.get().delete(name);

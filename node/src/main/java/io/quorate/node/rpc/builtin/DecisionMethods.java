@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.DecisionJson;
@@ -24,6 +23,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
@@ -170,9 +170,11 @@ final class DecisionMethods {
         }
     }
 
-    @RpcFunction(value = "system.quorum.commit",
+    @RpcFunction(
+            value = "system.quorum.commit",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY, ErrorCode.STALE},
-            signed = true, scope = Scope.VOTE)
+            signed = true,
+            scope = Scope.VOTE)
     @Doc("Submits an instance's commitment in a secret ballot, signed with the key that this node created for"
             + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
             + " the commit deadline has passed.")
@@ -189,7 +191,8 @@ final class DecisionMethods {
                 .thenCompose(sent -> changed(decision, sent, call.caller()));
     }
 
-    @RpcFunction(value = "system.quorum.reveal",
+    @RpcFunction(
+            value = "system.quorum.reveal",
             errors = {
                 ErrorCode.RATE_LIMITED,
                 ErrorCode.NO_INSTANCE_KEY,
@@ -197,7 +200,8 @@ final class DecisionMethods {
                 ErrorCode.NOT_FOUND,
                 ErrorCode.TOO_EARLY
             },
-            signed = true, scope = Scope.VOTE)
+            signed = true,
+            scope = Scope.VOTE)
     @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
             + " until a block at or after the commit deadline is final.")
     CompletableFuture<RpcAnswer<Changed>> reveal(

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.DecisionJson;
@@ -18,6 +17,7 @@ import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
@@ -37,8 +37,10 @@ final class StateMethods {
         this.reads = reads;
     }
 
-    @RpcFunction(value = "system.get_state",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "system.get_state",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
             + " ledger.")
     CompletableFuture<RpcAnswer<State>> state(

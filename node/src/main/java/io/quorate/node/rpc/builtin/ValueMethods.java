@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -17,6 +16,7 @@ import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
@@ -41,8 +41,10 @@ final class ValueMethods {
         this.calls = calls;
     }
 
-    @RpcFunction(value = "kv.get",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "kv.get",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("The value of a key.")
     CompletableFuture<RpcAnswer<Value>> get(
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {

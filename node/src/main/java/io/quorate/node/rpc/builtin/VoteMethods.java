@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.builtin;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ErrorCode;
@@ -18,6 +17,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.CircuitOpen;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
@@ -66,9 +66,11 @@ final class VoteMethods {
                     fallback = "that of the existing decision, otherwise " + Rules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances) {}
 
-    @RpcFunction(value = "system.quorum.vote",
+    @RpcFunction(
+            value = "system.quorum.vote",
             errors = {ErrorCode.RATE_LIMITED, ErrorCode.NO_INSTANCE_KEY},
-            signed = true, scope = Scope.VOTE)
+            signed = true,
+            scope = Scope.VOTE)
     @Doc("Casts an instance's vote on a decision, signed with the key that this node created for it.")
     CompletableFuture<RpcAnswer<Voted>> vote(Ballot ballot) throws RpcException {
         return calls.send(List.of(prepare(ballot)))

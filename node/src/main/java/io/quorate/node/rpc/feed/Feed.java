@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.rpc.access.Rights;
 import io.quorate.chain.ModuleSchemas;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;

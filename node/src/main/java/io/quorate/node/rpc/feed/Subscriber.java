@@ -1,10 +1,10 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.module.ModuleNames;
@@ -14,6 +13,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.protocol.types.Bytes;
 import java.util.HexFormat;
 import java.util.Map;
@@ -37,8 +37,10 @@ public final class SubscriptionMethods {
     private record Unsubscribed(
             @Doc("false if there was no such subscription") boolean unsubscribed) {}
 
-    @RpcFunction(value = "subscribe",
-            errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS}, scope = Scope.READ)
+    @RpcFunction(
+            value = "subscribe",
+            errors = {ErrorCode.NO_SOCKET, ErrorCode.TOO_MANY_SUBSCRIPTIONS},
+            scope = Scope.READ)
     @Doc("WebSocket only. Streams finalized data as notifications \"" + Subscription.METHOD
             + "\" {subscription, topic, height, index, event}, in order and without gaps. To resume, subscribe"
             + " from the last height received.")

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ChainAnswers.Certificates;
@@ -9,6 +8,7 @@ import io.quorate.api.rpc.ChainAnswers.StoredCertificate;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.port.BlockStore.EpochStart;

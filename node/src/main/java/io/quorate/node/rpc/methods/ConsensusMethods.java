@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.rpc.ConsensusAnswers.ConsensusReport;
 import io.quorate.api.rpc.ConsensusAnswers.EqualVotes;
@@ -16,6 +15,7 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.health.RecentViews.LastVote;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.replica.ReplicaSnapshot;

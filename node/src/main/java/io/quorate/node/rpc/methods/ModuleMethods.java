@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -25,6 +24,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -70,8 +70,10 @@ record ModuleMethods(NodeService node, StateReads reads, Signer account, SignedC
                         account.publicKey().address()));
     }
 
-    @RpcFunction(value = "module.query",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "module.query",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("Queries a module on final state. If it rejects the query, the error is NOT_FOUND, with its code as data.")
     CompletableFuture<RpcAnswer<ModuleAnswers.Answered>> query(
             @Doc("the module's name") String module,

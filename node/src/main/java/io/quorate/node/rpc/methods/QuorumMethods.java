@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BannedValidator;
@@ -18,6 +17,7 @@ import io.quorate.node.health.Progress;
 import io.quorate.node.health.ValidatorHealth;
 import io.quorate.node.health.WaitingText;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.types.PeerId;

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Json;
 import io.quorate.api.json.Values;
@@ -20,6 +19,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.protocol.port.BlockStore.Location;
@@ -55,8 +55,10 @@ final class ReceiptMethods {
         this.permits = new Semaphore(maxConcurrent);
     }
 
-    @RpcFunction(value = "chain.receipt",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "chain.receipt",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
             + " absence of a decision or key, the result of a final transaction or, given its expiry, that a"
             + " transaction never executed. Specify exactly one of decision, key and tx.")
@@ -212,8 +214,10 @@ final class ReceiptMethods {
                 .asException();
     }
 
-    @RpcFunction(value = "kv.prove",
-            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE}, scope = Scope.READ)
+    @RpcFunction(
+            value = "kv.prove",
+            errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
+            scope = Scope.READ)
     @Doc("Proves the entry of a key, or that there is none, against the state root in a final block's header."
             + " chain.receipt also proves that the header is final.")
     CompletableFuture<RpcAnswer<KeyProof>> prove(

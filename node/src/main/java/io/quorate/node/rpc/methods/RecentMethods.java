@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.ConsensusAnswers.BlockLine;
@@ -10,6 +9,7 @@ import io.quorate.api.rpc.ConsensusAnswers.RoundLine;
 import io.quorate.api.rpc.ConsensusAnswers.VoteArrival;
 import io.quorate.node.health.RecentViews;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.api.rpc.AsOf;
@@ -15,6 +14,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.rpc.methods.TransactionLookup.Finding;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
@@ -66,8 +66,10 @@ final class TransactionMethods {
         this.lookup = lookup;
     }
 
-    @RpcFunction(value = "tx.submit",
-            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE}, scope = Scope.SUBMIT)
+    @RpcFunction(
+            value = "tx.submit",
+            errors = {ErrorCode.TRANSACTION_REFUSED, ErrorCode.NOT_FOUND, ErrorCode.TOO_EARLY, ErrorCode.STALE},
+            scope = Scope.SUBMIT)
     @Doc("Submits a signed transaction and returns its status: immediately or, with waitMillis, after"
             + " execution or the timeout. Idempotent.")
     CompletableFuture<RpcAnswer<Report>> submit(

@@ -1,6 +1,5 @@
 package io.quorate.node.rpc.methods;
 
-import io.quorate.node.rpc.access.Scope;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.node.http.SlotPool;
@@ -9,6 +8,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.access.Scope;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
 import io.quorate.node.runtime.core.StrangerPace;
@@ -131,7 +131,8 @@ final class TransactionSubmitter {
 
     /** @throws RpcException if the caller may not add this transaction to the chain now */
     void admit(Caller caller, Transaction transaction) throws RpcException {
-        if (pace.isPresent() && (caller.rights().token().isEmpty() || !caller.rights().has(Scope.SUBMIT))) {
+        if (pace.isPresent()
+                && (caller.rights().token().isEmpty() || !caller.rights().has(Scope.SUBMIT))) {
             admitUntrusted(pace.get(), caller.from(), transaction);
         }
     }

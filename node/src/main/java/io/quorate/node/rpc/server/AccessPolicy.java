@@ -1,7 +1,5 @@
 package io.quorate.node.rpc.server;
 
-import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.access.Rights;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -11,9 +9,10 @@ import io.quorate.node.http.HostNames;
 import io.quorate.node.http.HttpAnswer;
 import io.quorate.node.http.HttpHead;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.transport.Origin;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package io.quorate.node.rpc.server;
 
-import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.http.SocketLimits;
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.http.SocketService;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.JsonRpc;
 import io.quorate.node.rpc.ThrottledCalls;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.Subscriber;
 import io.quorate.node.transport.Origin;

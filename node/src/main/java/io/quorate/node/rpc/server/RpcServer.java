@@ -1,14 +1,10 @@
 package io.quorate.node.rpc.server;
 
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import io.netty.handler.ssl.SslContext;
-import io.quorate.node.rpc.Permissions;
-import io.quorate.node.rpc.access.Rights;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.ssl.SslContext;
 import io.quorate.api.rpc.ErrorCode;
 import io.quorate.node.dashboard.Dashboard;
 import io.quorate.node.health.NodeHealth;
@@ -22,12 +18,14 @@ import io.quorate.node.memory.UnverifiedMemory.Holder;
 import io.quorate.node.rpc.Caller;
 import io.quorate.node.rpc.Discovery;
 import io.quorate.node.rpc.JsonRpc;
+import io.quorate.node.rpc.Permissions;
 import io.quorate.node.rpc.RpcConfig;
 import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcFunctions;
 import io.quorate.node.rpc.RpcMethod;
 import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
@@ -45,6 +43,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -83,10 +83,19 @@ public final class RpcServer implements AutoCloseable {
         List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
         UnaryOperator<String> fullName = UnaryOperator.identity();
-        List<RpcMethod> all = Stream.concat(methods.stream(), Stream.of(new SubscriptionMethods(feed), new TokenMethods(config.access().tokens(), fullName, clocks.wall())).flatMap(RpcFunctions::of))
+        List<RpcMethod> all = Stream.concat(
+                        methods.stream(),
+                        Stream.of(
+                                        new SubscriptionMethods(feed),
+                                        new TokenMethods(config.access().tokens(), fullName, clocks.wall()))
+                                .flatMap(RpcFunctions::of))
                 .toList();
         JsonRpc rpc = new JsonRpc(
-                Discovery.withDiscovery(all, version()), new Permissions(fullName), config.calls().batch(), clocks.cpuNanos(), node::shedding);
+                Discovery.withDiscovery(all, version()),
+                new Permissions(fullName),
+                config.calls().batch(),
+                clocks.cpuNanos(),
+                node::shedding);
         ByteBudget held = node.unverified().of(Holder.RPC).part(0, config.http().totalBufferedBytes());
         Drain drain = new Drain(clocks.nanos());
         Service service = new Service(
@@ -239,7 +248,9 @@ public final class RpcServer implements AutoCloseable {
             boolean isCall = head.method().equals(HttpMethod.POST) || isWebSocketUpgrade(head);
             // With CORS headers, an allowed web page can read the error.
             return access.refuse(head)
- .or(() -> isCall && access.identify(head).isEmpty() ? Optional.of(AccessPolicy.unauthorized(head)) : Optional.empty())
+                    .or(() -> isCall && access.identify(head).isEmpty()
+                            ? Optional.of(AccessPolicy.unauthorized(head))
+                            : Optional.empty())
                     .map(answer -> access.allowedOrigin(head.headers())
                             .map(origin -> withCors(answer, origin))
                             .orElse(answer));
@@ -253,13 +264,19 @@ public final class RpcServer implements AutoCloseable {
 
         @Override
         public Optional<SocketService> socket(HttpHead head) {
-            return Optional.of(head).filter(Service::isWebSocketUpgrade).flatMap(access::identify).map(caller -> new CallSocket(
+            return Optional.of(head)
+                    .filter(Service::isWebSocketUpgrade)
+                    .flatMap(access::identify)
+                    .map(caller -> new CallSocket(
                             rpc,
                             throttled,
                             feed,
                             () -> held.share(GUARANTEED_RESPONSE_BYTES),
                             AccessPolicy.client(head),
-                            caller.rights(), caller.token(), config.http().sockets(), drain));
+                            caller.rights(),
+                            caller.token(),
+                            config.http().sockets(),
+                            drain));
         }
 
         @Override
@@ -280,7 +297,9 @@ public final class RpcServer implements AutoCloseable {
                 default -> {
                     if (head.method().equals(HttpMethod.POST)) {
                         // Identified again: the token may have been revoked while the body arrived.
- yield access.identify(head).map(caller -> calls(head, body, caller.rights())).orElseGet(() -> CompletableFuture.completedFuture(AccessPolicy.unauthorized(head)));
+                        yield access.identify(head)
+                                .map(caller -> calls(head, body, caller.rights()))
+                                .orElseGet(() -> CompletableFuture.completedFuture(AccessPolicy.unauthorized(head)));
                     }
                     boolean preflight = head.method().equals(HttpMethod.OPTIONS);
                     HttpAnswer noContent = HttpAnswer.empty(HttpResponseStatus.NO_CONTENT);

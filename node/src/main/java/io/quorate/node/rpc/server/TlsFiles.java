@@ -1,8 +1,8 @@
 package io.quorate.node.rpc.server;
 
 import io.netty.handler.ssl.SslContext;
-import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.crypto.file.SmallFile;
+import io.quorate.crypto.keystore.PrivateFile;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;

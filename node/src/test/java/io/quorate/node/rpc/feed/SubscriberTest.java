@@ -1,18 +1,17 @@
 package io.quorate.node.rpc.feed;
 
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.node.http.SocketPeer;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Clocks;
 import io.quorate.node.transport.Origin;
 import io.quorate.node.transport.WorkBudget;
 import java.lang.ref.WeakReference;
 import java.time.InstantSource;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -1,10 +1,5 @@
 package io.quorate.node.rpc.server;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import io.quorate.node.rpc.access.Tokens;
-import io.quorate.node.rpc.access.Scope;
-import io.quorate.node.rpc.access.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -12,10 +7,14 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.quorate.node.http.HttpHead;
 import io.quorate.node.rpc.RpcConfig;
+import io.quorate.node.rpc.access.Rights;
+import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.access.Tokens;
 import io.quorate.node.transport.Origin;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,10 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** rpc-access.md, Who may call. */
 class AccessPolicyTest {
     private static final RpcConfig.Access DEVELOPMENT = RpcConfig.Access.development();
-    private static final RpcConfig.Access REAL = RpcConfig.Access.requiring(Tokens.inMemory().withOperator("secret"));
+    private static final RpcConfig.Access REAL =
+            RpcConfig.Access.requiring(Tokens.inMemory().withOperator("secret"));
 
     private static boolean trusts(RpcConfig.Access access, String local, String... headers) {
-        return rights(access, local, headers).filter(rights -> rights.has(Scope.ADMIN)).isPresent();
+        return rights(access, local, headers)
+                .filter(rights -> rights.has(Scope.ADMIN))
+                .isPresent();
     }
 
     private static Optional<Rights> rights(RpcConfig.Access access, String local, String... headers) {
@@ -53,14 +55,12 @@ class AccessPolicyTest {
     @Test
     void remoteCallersAreNotTrusted() {
         assertThat(trusts(DEVELOPMENT, "192.0.2.1")).isFalse();
-        
     }
 
     /** With DNS rebinding, a web page calls over the loopback, and its origin matches the Host header. */
     @Test
     void aPageThatUsesDnsRebindingIsNeverTrusted() {
-        RpcConfig.Access any =
-                DEVELOPMENT.allowing(Set.of("*"), Set.of("*"));
+        RpcConfig.Access any = DEVELOPMENT.allowing(Set.of("*"), Set.of("*"));
         assertThat(trusts(any, "127.0.0.1")).isTrue();
         assertThat(trusts(any, "127.0.0.1", "Host", "evil.example")).isFalse();
         assertThat(trusts(any, "127.0.0.1", "Host", "evil.example", "Origin", "http://evil.example"))
@@ -75,7 +75,8 @@ class AccessPolicyTest {
             assertThat(rights(REAL, address, "Authorization", "Bearer wrong")).isEmpty();
             assertThat(rights(REAL, address, "Authorization", "Basic secret")).isEmpty();
             assertThat(trusts(REAL, address, "Authorization", "Bearer secret")).isTrue();
-            assertThat(trusts(REAL, address, "Authorization", "bearer secret", "Via", "proxy")).isTrue();
+            assertThat(trusts(REAL, address, "Authorization", "bearer secret", "Via", "proxy"))
+                    .isTrue();
         }
     }
 
@@ -83,7 +84,8 @@ class AccessPolicyTest {
     void aPublicNodeLetsCallersWithoutATokenReadAndSubmitAndRefusesAWrongToken() {
         assertThat(rights(REAL.asPublic(), "127.0.0.1")).contains(Rights.PUBLIC);
         assertThat(rights(REAL.asPublic(), "192.0.2.1")).contains(Rights.PUBLIC);
-        assertThat(rights(REAL.asPublic(), "127.0.0.1", "Authorization", "Bearer wrong")).isEmpty();
+        assertThat(rights(REAL.asPublic(), "127.0.0.1", "Authorization", "Bearer wrong"))
+                .isEmpty();
     }
 
     /** A proxy on this machine connects over the loopback, even for remote callers. */
@@ -100,6 +102,5 @@ class AccessPolicyTest {
             })
     void callsThroughAProxyAreNotTrusted(String header) {
         assertThat(trusts(DEVELOPMENT, "127.0.0.1", header, "198.51.100.7")).isFalse();
-        
     }
 }

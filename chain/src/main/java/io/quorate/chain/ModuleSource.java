@@ -10,6 +10,11 @@ public interface ModuleSource {
     /** The code of exactly this version and jar; empty if this node lacks it. */
     Optional<ChainModule<?, ?, ?, ?>> find(ModuleSpec spec);
 
+    /** Why this node cannot use a module although it has the jar, as one line; empty if it can, or lacks the jar. */
+    default Optional<String> defect(ModuleSpec spec) {
+        return Optional.empty();
+    }
+
     /** A source that finds these modules by name and version, whatever jar the chain names. */
     static ModuleSource of(List<? extends ChainModule<?, ?, ?, ?>> modules) {
         List<ChainModule<?, ?, ?, ?>> all = List.copyOf(modules);

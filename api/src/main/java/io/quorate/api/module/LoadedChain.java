@@ -1,5 +1,6 @@
 package io.quorate.api.module;
 
+import io.quorate.chain.ModuleSource;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
 import io.quorate.chain.SchemaCodec;
@@ -21,10 +22,10 @@ import java.util.stream.Collectors;
 /** A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable. */
 public final class LoadedChain {
     private final Genesis genesis;
-    private final List<ChainModule<?, ?, ?, ?>> modules;
+    private final ModuleSource modules;
     private final BlockStore.Commit genesisBlock;
 
-    private LoadedChain(Genesis genesis, List<ChainModule<?, ?, ?, ?>> modules) {
+    private LoadedChain(Genesis genesis, ModuleSource modules) {
         this.genesis = genesis;
         this.modules = modules;
         SignatureScheme votes = SignatureSchemes.byId(genesis.scheme()).orElseThrow();
@@ -44,26 +45,17 @@ public final class LoadedChain {
     }
 
     /**
-     * Loads and initializes the modules. A jar whose hash genesis does not name is never run.
+     * Loads and initializes the modules. A jar runs only once genesis or an upgrade names its hash.
      *
      * @throws IllegalArgumentException with one line for the operator, if a module is missing or rejects its settings
      */
     public static LoadedChain of(Genesis genesis, List<ModuleJar> jars) {
-        List<ChainModule<?, ?, ?, ?>> modules = new ArrayList<>(Ledger.MODULES);
-        Map<ModuleJar, List<ChainModule<?, ?, ?, ?>>> loaded = new HashMap<>();
+        ModuleSource modules = new JarModules(jars);
         for (ModuleSpec spec : genesis.modules()) {
-            spec.jar().ifPresent(named -> {
-                ModuleJar jar = jars.stream()
-                        .filter(each -> each.hash().equals(named.hash()))
-                        .findFirst()
-                        .orElseThrow(() -> missing(genesis, spec, named.hash(), jars));
-                modules.add(loaded.computeIfAbsent(jar, ModuleJar::load).stream()
-                        .filter(module -> SchemaCodec.describes(named.schema(), module.schema()))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "the schema of module " + spec.name() + " in genesis differs from that in " + jar.file()
-                                        + ": do not use this genesis file")));
-            });
+            if (spec.jar().isPresent() && modules.find(spec).isEmpty()) {
+                Hash hash = spec.jar().get().hash();
+                throw modules.defect(spec).map(IllegalArgumentException::new).orElseGet(() -> missing(genesis, spec, hash, jars));
+            }
         }
         return new LoadedChain(genesis, modules);
     }

@@ -1,0 +1,93 @@
+package io.quorate.node.runtime;
+
+import io.quorate.protocol.types.BlockTime;
+import com.google.protobuf.ByteString;
+import io.quorate.chain.Chain;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.chain.governance.Configuration;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.quorate.chain.governance.Governance;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.quorate.chain.members.Members;
+import java.util.Optional;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.chain.members.Sender;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.chain.proto.GovernanceProto.UpgradePlan;
+import io.quorate.chain.proto.MembersProto.Role;
+
+/**
+ * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs. Until
+ * then it says what to install. Not thread-safe.
+ */
+final class UpgradeReadiness {
+    private static final Logger LOG = LoggerFactory.getLogger("quorate.node");
+
+    /** A declaration expires after this time, and is then sent again. */
+    static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+
+    private final ChainId chainId;
+    private final Chain chain;
+    private final Signer operator;
+    private final Consumer<Transaction> submit;
+    private ByteString plan = ByteString.EMPTY;
+    private BlockTime expiry = new BlockTime(0);
+    private String warned = "";
+
+    UpgradeReadiness(ChainId chainId, Chain chain, Signer operator, Consumer<Transaction> submit) {
+        this.chainId = chainId;
+        this.chain = chain;
+        this.operator = operator;
+        this.submit = submit;
+    }
+
+    /**
+     * Looks at the latest final state.
+     *
+     * @param time the time of its block
+     * @param validator whether this node is in the validator set; the member's other nodes do not speak for it
+     */
+    void check(ReadableState state, BlockTime time, boolean validator) {
+        Optional<UpgradePlan> scheduled = Configuration.upgrade(state).filter(found -> !found.getDue());
+        if (scheduled.isEmpty()) {
+            warned = "";
+            return;
+        }
+        Optional<String> missing = chain.unsupported(state, scheduled.get().getUpgrade());
+        if (missing.isPresent()) {
+            warn(missing.get());
+        } else if (validator) {
+            declare(scheduled.get(), new Members(state).sender(operator.publicKey()), time);
+        }
+    }
+
+    private void declare(UpgradePlan scheduled, Sender sender, BlockTime time) {
+        if (!(sender instanceof Sender.Active active) || !sender.has(Role.OPERATOR)) {
+            warn("cannot declare that this node is ready for upgrade " + scheduled.getUpgrade().getName() + ": its account key "
+                    + sender.address() + " is not an active operator key. The owner adds one with quorate member add-key");
+            return;
+        }
+        boolean pending = plan.equals(scheduled.getProposal()) && !time.isAfter(expiry);
+        if (pending || scheduled.getReadyList().contains(active.member().getName())) {
+            return;
+        }
+        plan = scheduled.getProposal();
+        expiry = time.plus(RETRY_INTERVAL);
+        // The expiry tells the attempts apart, so they need no salt.
+        Transaction.Draft draft = new Transaction.Draft(chainId, operator.publicKey(), new Transaction.Salt(0, 0), expiry,
+                List.of(Governance.declareReady(Proposals.id(plan)).encode()));
+        submit.accept(draft.signed(operator.sign(draft.signingBytes())));
+    }
+
+    private void warn(String line) {
+        if (!line.equals(warned)) {
+            warned = line;
+            LOG.warn("{}", line);
+        }
+    }
+}

@@ -92,7 +92,10 @@ final class ModuleVersions {
                 .filter(spec -> source.find(spec).isEmpty())
                 .findFirst()
                 .map(spec -> "version " + spec.version() + " of module " + spec.name() + ": "
-                        + source.defect(spec).or(() -> spec.jar().map(jar -> "restart the node with --module and the jar with SHA-256 " + jar.hash()))
+                        + source.defect(spec)
+                                .or(() -> spec.jar()
+                                        .map(jar -> "restart the node with --module and the jar with SHA-256 "
+                                                + jar.hash()))
                                 .orElse("install a release of Quorate that has it, and restart the node"));
     }
 

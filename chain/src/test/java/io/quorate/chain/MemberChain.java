@@ -1,71 +1,28 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.types.Access;
-import java.util.ArrayList;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockLimits;
-import io.quorate.protocol.types.BlockTime;
-import java.nio.ByteBuffer;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
-import io.quorate.chain.module.CallContext;
-import io.quorate.protocol.types.ChainId;
-import io.quorate.chain.module.ChainModule;
-import java.util.concurrent.ConcurrentHashMap;
-import io.quorate.chain.staking.ConsensusKeys;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.port.Application.Event;
-import io.quorate.protocol.types.Evidence;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.chain.module.FailureReason;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.chain.proto.GovernanceProto;
-import io.quorate.crypto.hash.Hash;
-import io.quorate.protocol.types.Height;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.members.KeyPossession;
-import io.quorate.chain.staking.KeyProofs;
-import java.util.List;
-import java.util.Map;
 import io.quorate.chain.members.MemberFiles;
 import io.quorate.chain.members.Members;
-import com.google.protobuf.Message;
+import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.FailureReason;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
-import java.util.Optional;
-import io.quorate.protocol.port.Application.Outcome;
-import io.quorate.chain.governance.OwnerRequests;
-import io.quorate.chain.governance.Proposals;
 import io.quorate.chain.module.ReadContext;
-import io.quorate.protocol.port.ReadableState;
 import io.quorate.chain.module.Result;
-import io.quorate.protocol.types.Round;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.crypto.signature.Signature;
-import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.codec.SigningBytes;
-import io.quorate.chain.staking.StakingOperation;
-import io.quorate.protocol.port.StateKey;
 import io.quorate.chain.module.Store;
-import java.util.stream.Stream;
-import io.quorate.protocol.types.Subject;
-import io.quorate.chain.slashing.SubmitEvidence;
 import io.quorate.chain.module.Table;
-import io.quorate.chain.store.TableReader;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.protocol.types.TransactionResult;
-import java.util.TreeMap;
-import io.quorate.protocol.types.ValidatorIndex;
-import io.quorate.protocol.types.ValidatorSet;
-import io.quorate.protocol.types.View;
-import io.quorate.protocol.types.Vote;
-import io.quorate.protocol.types.VotingPower;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.OwnerAction;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
@@ -73,9 +30,53 @@ import io.quorate.chain.proto.GovernanceProto.Tally;
 import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
-import com.google.protobuf.StringValue;
-import com.google.protobuf.Int64Value;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.quorate.chain.slashing.SubmitEvidence;
+import io.quorate.chain.staking.ConsensusKeys;
+import io.quorate.chain.staking.KeyProofs;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.codec.SigningBytes;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.Application.Outcome;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.Round;
+import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.TransactionResult;
+import io.quorate.protocol.types.ValidatorIndex;
+import io.quorate.protocol.types.ValidatorSet;
+import io.quorate.protocol.types.View;
+import io.quorate.protocol.types.Vote;
+import io.quorate.protocol.types.VotingPower;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A chain of members with 10 stake each, one block for each transaction. Keys are named: member {@code a} begins with
@@ -110,7 +111,9 @@ final class MemberChain {
 
         @Override
         public ModuleSchema<Int64Value, StringValue, StringValue, StringValue> schema() {
-            return ModuleSchema.of("notes", version, Int64Value.of(0), TEXT, TEXT, TEXT).withTables(NOTES).withFailures(FORBIDDEN);
+            return ModuleSchema.of("notes", version, Int64Value.of(0), TEXT, TEXT, TEXT)
+                    .withTables(NOTES)
+                    .withFailures(FORBIDDEN);
         }
 
         @Override
@@ -130,7 +133,8 @@ final class MemberChain {
             if (!context.mayWrite(name.getValue())) {
                 throw FORBIDDEN.reject();
             }
-            StringValue note = StringValue.of("v" + version + " setting " + context.settings(Int64Value.class).getValue());
+            StringValue note = StringValue.of("v" + version + " setting "
+                    + context.settings(Int64Value.class).getValue());
             context.put(NOTES, name.getValue(), note);
             return note;
         }
@@ -142,8 +146,17 @@ final class MemberChain {
     }
 
     MemberChain(Access access, String... names) {
-        genesis = new Genesis(ID, "members", true, time, SCHEME.id(), Duration.ofMillis(250), Duration.ofSeconds(1), Duration.ofMinutes(1),
-                        new BlockLimits(1 << 20, 1_000), Stream.of(names).map(MemberChain::founder).toList())
+        genesis = new Genesis(
+                        ID,
+                        "members",
+                        true,
+                        time,
+                        SCHEME.id(),
+                        Duration.ofMillis(250),
+                        Duration.ofSeconds(1),
+                        Duration.ofMinutes(1),
+                        new BlockLimits(1 << 20, 1_000),
+                        Stream.of(names).map(MemberChain::founder).toList())
                 .withAccess(access)
                 .withModules(List.of(new Notes(1).schema().spec(Int64Value.of(0))));
         install();
@@ -158,11 +171,17 @@ final class MemberChain {
 
     /** Restarts the node with these further modules. */
     void install(Notes... more) {
-        chain = new Chain(genesis, Stream.concat(Stream.of(new Notes(1)), Stream.of(more)).toList(), SCHEME, SCHEME, ModuleErrors.IGNORE);
+        chain = new Chain(
+                genesis,
+                Stream.concat(Stream.of(new Notes(1)), Stream.of(more)).toList(),
+                SCHEME,
+                SCHEME,
+                ModuleErrors.IGNORE);
     }
 
     static Signer key(String name) {
-        return KEYS.computeIfAbsent(name, seed -> SCHEME.signer(Sha256.hash(Encoding.utf8(seed)).toBytes()));
+        return KEYS.computeIfAbsent(
+                name, seed -> SCHEME.signer(Sha256.hash(Encoding.utf8(seed)).toBytes()));
     }
 
     static ByteString address(String key) {
@@ -170,12 +189,21 @@ final class MemberChain {
     }
 
     static MemberFile file(String name) {
-        return MemberFiles.create(name, Stream.of(Role.OWNER, Role.OPERATOR, Role.NODE, Role.CONSENSUS)
-                .map(role -> Map.entry(role, key(name + " " + Members.label(role)))).toList(), List.of());
+        return MemberFiles.create(
+                name,
+                Stream.of(Role.OWNER, Role.OPERATOR, Role.NODE, Role.CONSENSUS)
+                        .map(role -> Map.entry(role, key(name + " " + Members.label(role))))
+                        .toList(),
+                List.of());
     }
 
     private static Genesis.Member founder(String name) {
-        return new Genesis.Member(name, key(name + " consensus").publicKey(), key(name + " owner").publicKey(), new VotingPower(10), Optional.of(file(name).toByteString()));
+        return new Genesis.Member(
+                name,
+                key(name + " consensus").publicKey(),
+                key(name + " owner").publicKey(),
+                new VotingPower(10),
+                Optional.of(file(name).toByteString()));
     }
 
     // ---- operations
@@ -186,22 +214,36 @@ final class MemberChain {
 
     static Operation join(String member) {
         Signer consensus = key(member + " consensus");
-        return new StakingOperation.Join("a", consensus.publicKey(), consensus.sign(KeyProofs.join(ID, key(member + " owner").publicKey(), consensus.publicKey())));
+        return new StakingOperation.Join(
+                "a",
+                consensus.publicKey(),
+                consensus.sign(KeyProofs.join(ID, key(member + " owner").publicKey(), consensus.publicKey())));
     }
 
     Operation register(String instance, String key, String... prefixes) {
-        return KeyPossession.registerInstance(instance, key(key), Members.key(member(Names.member(instance).orElseThrow()).getOwner()), List.of(prefixes));
+        return KeyPossession.registerInstance(
+                instance,
+                key(key),
+                Members.key(member(Names.member(instance).orElseThrow()).getOwner()),
+                List.of(prefixes));
     }
 
     GovernanceProto.NewKey newKey(String member, String key, Role role) {
-        return OwnerRequests.newKey(key(key), member, role == Role.OWNER ? key(key).publicKey() : Members.key(member(member).getOwner()), role);
+        return OwnerRequests.newKey(
+                key(key),
+                member,
+                role == Role.OWNER
+                        ? key(key).publicKey()
+                        : Members.key(member(member).getOwner()),
+                role);
     }
 
     /** The next request of a member, which expires in a day. */
     GovernanceProto.OwnerRequest request(String member, Consumer<OwnerAction.Builder> action) {
         OwnerAction.Builder builder = OwnerAction.newBuilder();
         action.accept(builder);
-        return OwnerRequests.of(ID, member, member(member).getSequence() + 1, time.plus(Duration.ofDays(1)), List.of(builder.build()));
+        return OwnerRequests.of(
+                ID, member, member(member).getSequence() + 1, time.plus(Duration.ofDays(1)), List.of(builder.build()));
     }
 
     static Operation signed(GovernanceProto.OwnerRequest request, String key) {
@@ -211,7 +253,9 @@ final class MemberChain {
     @SafeVarargs
     final Proposal propose(Consumer<Action.Builder>... actions) {
         Proposal.Builder proposal = Proposal.newBuilder()
-                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES).putLong(salt++).array()))
+                .setSalt(ByteString.copyFrom(ByteBuffer.allocate(Proposals.SALT_BYTES)
+                        .putLong(salt++)
+                        .array()))
                 .setExpiry(time.plus(Proposals.DEFAULT_LIFETIME).millis());
         for (Consumer<Action.Builder> action : actions) {
             action.accept(proposal.addActionsBuilder());
@@ -222,7 +266,11 @@ final class MemberChain {
     // ---- blocks
 
     Transaction transaction(String key, Operation... operations) {
-        return new Transaction.Draft(ID, key(key).publicKey(), new Transaction.Salt(0, salt++), time.plus(Duration.ofMinutes(1)),
+        return new Transaction.Draft(
+                        ID,
+                        key(key).publicKey(),
+                        new Transaction.Salt(0, salt++),
+                        time.plus(Duration.ofMinutes(1)),
                         Stream.of(operations).map(Operation::encode).toList())
                 .signed(Signature.of(new byte[64]));
     }
@@ -230,7 +278,9 @@ final class MemberChain {
     /** {@link #OK}, the code of the failure, or "invalid block: " and the code of the refusal. */
     String send(String key, Operation... operations) {
         Outcome outcome = block(false, transaction(key, operations));
-        return outcome instanceof Outcome.Invalid invalid ? "invalid block: " + invalid.refusal().code() : code(((Execution) outcome).results().get(0));
+        return outcome instanceof Outcome.Invalid invalid
+                ? "invalid block: " + invalid.refusal().code()
+                : code(((Execution) outcome).results().get(0));
     }
 
     static String code(TransactionResult result) {
@@ -247,9 +297,14 @@ final class MemberChain {
         Tally tally = Tally.getDefaultInstance();
         for (String member : members) {
             Operation approval = signed(request(member, action -> action.setApprove(proposal)), member + " owner");
-            TransactionResult result = ((Execution) block(false, transaction("a node", approval))).results().get(0);
+            TransactionResult result = ((Execution) block(false, transaction("a node", approval)))
+                    .results()
+                    .get(0);
             assertThat(code(result)).isEqualTo(OK);
-            tally = Result.decode(GovernanceProto.Result.getDefaultInstance(), ((TransactionResult.Ok) result).results().get(0)).getTally();
+            tally = Result.decode(
+                            GovernanceProto.Result.getDefaultInstance(),
+                            ((TransactionResult.Ok) result).results().get(0))
+                    .getTally();
         }
         return tally;
     }
@@ -260,7 +315,13 @@ final class MemberChain {
     final String decide(Consumer<Action.Builder>... actions) {
         Proposal proposal = propose(actions);
         GovernanceProto.Status status = approve(proposal, "a", "b", "c").getStatus();
-        return status == GovernanceProto.Status.EXECUTED ? OK : new Proposals(state()).find(Proposals.id(proposal)).orElseThrow().getFailure().getCode();
+        return status == GovernanceProto.Status.EXECUTED
+                ? OK
+                : new Proposals(state())
+                        .find(Proposals.id(proposal))
+                        .orElseThrow()
+                        .getFailure()
+                        .getCode();
     }
 
     void endEpoch() {
@@ -270,7 +331,11 @@ final class MemberChain {
 
     Outcome block(boolean last, Transaction... transactions) {
         time = time.plus(Duration.ofSeconds(1));
-        Outcome outcome = chain.execute(state(), new BlockContext(new Height(++height), epoch, time, set, new ValidatorIndex((int) (height % set.size())), last), List.of(transactions));
+        Outcome outcome = chain.execute(
+                state(),
+                new BlockContext(
+                        new Height(++height), epoch, time, set, new ValidatorIndex((int) (height % set.size())), last),
+                List.of(transactions));
         if (outcome instanceof Execution execution) {
             store(execution);
         }
@@ -279,7 +344,11 @@ final class MemberChain {
 
     private void store(Execution execution) {
         events.addAll(execution.events());
-        execution.changes().entries().forEach((key, value) -> value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+        execution
+                .changes()
+                .entries()
+                .forEach((key, value) ->
+                        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
     }
 
     // ---- state
@@ -298,16 +367,34 @@ final class MemberChain {
 
     /** The validators by name, with their powers. */
     List<String> validators() {
-        return set.validators().stream().map(validator -> ConsensusKeys.validator(state(), validator.key()).name() + ":" + validator.power()).toList();
+        return set.validators().stream()
+                .map(validator ->
+                        ConsensusKeys.validator(state(), validator.key()).name() + ":" + validator.power())
+                .toList();
     }
 
     /** Evidence that a member proposed a block of so many transactions. The set must not have changed since. */
     Operation accusation(String member, Epoch in, ValidatorSet of, int transactions) {
         Signer signer = key(member + " consensus");
         ValidatorIndex index = of.indexOf(signer.publicKey()).orElseThrow();
-        BlockHeader header = new BlockHeader(BlockHeader.VERSION, ID, in, new Height(9), new BlockId(Hash.ZERO), index, time, transactions, 0, 100,
-                Hash.ZERO, Hash.ZERO, Hash.ZERO, of.hash(), of.hash());
+        BlockHeader header = new BlockHeader(
+                BlockHeader.VERSION,
+                ID,
+                in,
+                new Height(9),
+                new BlockId(Hash.ZERO),
+                index,
+                time,
+                transactions,
+                0,
+                100,
+                Hash.ZERO,
+                Hash.ZERO,
+                Hash.ZERO,
+                of.hash(),
+                of.hash());
         Subject subject = Subject.notarize(new Round(in, new View(transactions)), View.ZERO, header.id());
-        return new SubmitEvidence(new Evidence.InvalidHeader(new Vote(subject, index, signer.sign(SigningBytes.of(ID, subject))), header));
+        return new SubmitEvidence(new Evidence.InvalidHeader(
+                new Vote(subject, index, signer.sign(SigningBytes.of(ID, subject))), header));
     }
 }

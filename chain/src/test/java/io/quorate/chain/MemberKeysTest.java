@@ -1,29 +1,5 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.types.Access;
-import io.quorate.protocol.port.Application;
-import com.google.protobuf.ByteString;
-import java.time.Duration;
-import io.quorate.chain.module.Encoding;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.chain.proto.GovernanceProto;
-import io.quorate.crypto.hash.Hash;
-import java.util.HexFormat;
-import io.quorate.chain.governance.InstanceRules;
-import io.quorate.chain.members.KeyPossession;
-import io.quorate.chain.members.KeySchemes;
-import java.util.List;
-import io.quorate.chain.members.MemberFiles;
-import io.quorate.chain.members.Members;
-import io.quorate.chain.module.Operation;
-import io.quorate.chain.governance.OwnerRequests;
-import io.quorate.chain.governance.Proposals;
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.crypto.hash.Sha256;
-import io.quorate.chain.staking.StakingOperation;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.quorate.protocol.types.ValidatorIndex;
 import static io.quorate.chain.MemberChain.OK;
 import static io.quorate.chain.MemberChain.address;
 import static io.quorate.chain.MemberChain.key;
@@ -31,9 +7,34 @@ import static io.quorate.chain.MemberChain.signed;
 import static io.quorate.chain.MemberChain.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.google.protobuf.ByteString;
+import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.governance.OwnerRequests;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.KeySchemes;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.GovernanceProto.OwnerRequest;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.staking.StakingOperation;
+import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.ValidatorIndex;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** What each key of a member may do, and how its owner changes them. */
 class MemberKeysTest {
@@ -48,7 +49,8 @@ class MemberKeysTest {
     @Test
     void anOperatorWritesInItsOwnNamespaceOnly() {
         assertThat(chain.send("b operator", write("b/x"))).isEqualTo(OK);
-        assertThat(List.of("a/x", "x", "bb/x", "nobody/x")).allMatch(name -> chain.send("b operator", write(name)).equals("FORBIDDEN"));
+        assertThat(List.of("a/x", "x", "bb/x", "nobody/x"))
+                .allMatch(name -> chain.send("b operator", write(name)).equals("FORBIDDEN"));
     }
 
     @Test
@@ -84,16 +86,27 @@ class MemberKeysTest {
         assertThat(chain.send("b operator", chain.register("c/other", "other"))).isEqualTo("FOREIGN_NAME");
         assertThat(chain.send("b operator", InstanceRules.revoke("c/ci"))).isEqualTo("FOREIGN_NAME");
         assertThat(chain.send("b operator", chain.register("b/ci", "ci"))).isEqualTo("KEY_TAKEN");
-        assertThat(chain.ask("b", action -> action.getRevokeKeyBuilder().setAddress(address("c node")))).isEqualTo("UNKNOWN_KEY");
+        assertThat(chain.ask("b", action -> action.getRevokeKeyBuilder().setAddress(address("c node"))))
+                .isEqualTo("UNKNOWN_KEY");
     }
 
     @Test
     void aProofOfPossessionServesOneMemberAndOneRole() {
-        for (GovernanceProto.NewKey proof : List.of(chain.newKey("c", "spare", Role.OPERATOR), chain.newKey("b", "spare", Role.NODE))) {
-            assertThat(chain.ask("b", action -> action.getAddKeyBuilder().setRole(Role.OPERATOR).setKey(proof))).isEqualTo("INVALID_PROOF");
+        for (GovernanceProto.NewKey proof :
+                List.of(chain.newKey("c", "spare", Role.OPERATOR), chain.newKey("b", "spare", Role.NODE))) {
+            assertThat(chain.ask(
+                            "b",
+                            action -> action.getAddKeyBuilder()
+                                    .setRole(Role.OPERATOR)
+                                    .setKey(proof)))
+                    .isEqualTo("INVALID_PROOF");
         }
 
-        chain.ask("b", action -> action.getAddKeyBuilder().setRole(Role.OPERATOR).setKey(chain.newKey("b", "spare", Role.OPERATOR)));
+        chain.ask(
+                "b",
+                action -> action.getAddKeyBuilder()
+                        .setRole(Role.OPERATOR)
+                        .setKey(chain.newKey("b", "spare", Role.OPERATOR)));
         assertThat(chain.send("spare", write("b/x"))).isEqualTo(OK);
     }
 
@@ -105,16 +118,22 @@ class MemberKeysTest {
         assertThat(chain.send("old")).isEqualTo("invalid block: KEY_REVOKED");
         assertThat(chain.send("new")).isEqualTo(OK);
         assertThat(chain.send("b operator", chain.register("b/ci", "old"))).isEqualTo("KEY_TAKEN");
-        assertThat(new Members(chain.state()).keysOf(chain.member("b"))).extracting(key -> Members.bytes(key.address()))
-                .containsExactlyInAnyOrder(address("b owner"), address("b operator"), address("b node"), address("new"));
+        assertThat(new Members(chain.state()).keysOf(chain.member("b")))
+                .extracting(key -> Members.bytes(key.address()))
+                .containsExactlyInAnyOrder(
+                        address("b owner"), address("b operator"), address("b node"), address("new"));
     }
 
     @Test
     void aKeyRevokedEarlierInTheSameBlockMakesItsTransactionFail() {
-        OwnerRequest revoke = chain.request("b", action -> action.getRevokeKeyBuilder().setAddress(address("b operator")));
+        OwnerRequest revoke =
+                chain.request("b", action -> action.getRevokeKeyBuilder().setAddress(address("b operator")));
 
-        Execution block = (Execution) chain.block(false, chain.transaction("c node", signed(revoke, "b owner")),
-                chain.transaction("b operator", write("b/x")), chain.transaction("b operator"));
+        Execution block = (Execution) chain.block(
+                false,
+                chain.transaction("c node", signed(revoke, "b owner")),
+                chain.transaction("b operator", write("b/x")),
+                chain.transaction("b operator"));
 
         assertThat(block.results()).map(MemberChain::code).containsExactly(OK, "KEY_REVOKED", "KEY_REVOKED");
         assertThat(chain.send("b operator", write("b/x"))).isEqualTo("invalid block: KEY_REVOKED");
@@ -122,7 +141,8 @@ class MemberKeysTest {
 
     @Test
     void aRequestThatFailsSpendsItsNumber() {
-        Operation early = signed(chain.request("b", action -> action.getRevokeKeyBuilder().setAddress(address("ci"))), "b owner");
+        Operation early =
+                signed(chain.request("b", action -> action.getRevokeKeyBuilder().setAddress(address("ci"))), "b owner");
         assertThat(chain.send("c node", early)).isEqualTo("UNKNOWN_KEY");
         chain.send("b operator", chain.register("b/ci", "ci"));
 
@@ -134,14 +154,32 @@ class MemberKeysTest {
     void nobodyButTheOwnerSpendsItsNumber() {
         OwnerRequest leave = chain.request("b", action -> action.getLeaveBuilder());
         long now = chain.time.millis();
-        GovernanceProto.SignedOwnerRequest forged = OwnerRequests.sign(leave, key("c owner")).toBuilder().setOwnerKey(address("b owner")).build();
+        GovernanceProto.SignedOwnerRequest forged = OwnerRequests.sign(leave, key("c owner")).toBuilder()
+                .setOwnerKey(address("b owner"))
+                .build();
 
         assertThat(chain.send("c node", signed(leave, "b operator"))).isEqualTo("NOT_THE_OWNER");
         assertThat(chain.send("c node", OwnerRequests.operation(forged))).isEqualTo("NOT_THE_OWNER");
-        assertThat(chain.send("c node", signed(leave.toBuilder().setChainId(Proposals.bytes(Hash.ZERO)).build(), "b owner"))).isEqualTo("WRONG_CHAIN");
-        assertThat(chain.send("c node", signed(leave.toBuilder().setExpiry(now).build(), "b owner"))).isEqualTo("REQUEST_EXPIRED");
-        assertThat(chain.send("c node", signed(leave.toBuilder().setExpiry(now + Duration.ofDays(31).toMillis()).build(), "b owner"))).isEqualTo("EXPIRY_TOO_FAR");
-        assertThat(chain.send("c operator", signed(leave, "b owner"), write("b/x"))).isEqualTo("MALFORMED_OPERATION");
+        assertThat(chain.send(
+                        "c node",
+                        signed(
+                                leave.toBuilder()
+                                        .setChainId(Proposals.bytes(Hash.ZERO))
+                                        .build(),
+                                "b owner")))
+                .isEqualTo("WRONG_CHAIN");
+        assertThat(chain.send("c node", signed(leave.toBuilder().setExpiry(now).build(), "b owner")))
+                .isEqualTo("REQUEST_EXPIRED");
+        assertThat(chain.send(
+                        "c node",
+                        signed(
+                                leave.toBuilder()
+                                        .setExpiry(now + Duration.ofDays(31).toMillis())
+                                        .build(),
+                                "b owner")))
+                .isEqualTo("EXPIRY_TOO_FAR");
+        assertThat(chain.send("c operator", signed(leave, "b owner"), write("b/x")))
+                .isEqualTo("MALFORMED_OPERATION");
         assertThat(chain.member("b").getSequence()).isZero();
     }
 
@@ -149,11 +187,17 @@ class MemberKeysTest {
     void aNewOwnerKeyKeepsTheStakeAndMayRevokeAllOtherKeys() {
         chain.send("b operator", chain.register("b/ci", "ci"));
 
-        chain.ask("b", action -> action.getReplaceOwnerBuilder().setKey(chain.newKey("b", "heir", Role.OWNER)).setRevokeOtherKeys(true));
+        chain.ask(
+                "b",
+                action -> action.getReplaceOwnerBuilder()
+                        .setKey(chain.newKey("b", "heir", Role.OWNER))
+                        .setRevokeOtherKeys(true));
 
-        assertThat(List.of("b owner", "b operator", "b node", "ci")).allMatch(old -> chain.send(old).equals("invalid block: KEY_REVOKED"));
+        assertThat(List.of("b owner", "b operator", "b node", "ci"))
+                .allMatch(old -> chain.send(old).equals("invalid block: KEY_REVOKED"));
         assertThat(chain.ask("b", action -> action.getLeaveBuilder())).isEqualTo("NOT_THE_OWNER");
-        assertThat(chain.send("a node", signed(chain.request("b", action -> action.getLeaveBuilder()), "heir"))).isEqualTo(OK);
+        assertThat(chain.send("a node", signed(chain.request("b", action -> action.getLeaveBuilder()), "heir")))
+                .isEqualTo(OK);
         chain.endEpoch();
         assertThat(chain.validators()).containsExactly("a:10", "c:10", "d:10");
     }
@@ -161,7 +205,8 @@ class MemberKeysTest {
     @Test
     void anOwnerReplacesALostConsensusKeyFromTheNextSetOn() {
         chain.ask("b", action -> action.setReplaceConsensusKey(chain.newKey("b", "spare", Role.CONSENSUS)));
-        assertThat(chain.ask("c", action -> action.setReplaceConsensusKey(chain.newKey("c", "spare", Role.CONSENSUS)))).isEqualTo("KEY_TAKEN");
+        assertThat(chain.ask("c", action -> action.setReplaceConsensusKey(chain.newKey("c", "spare", Role.CONSENSUS))))
+                .isEqualTo("KEY_TAKEN");
         chain.endEpoch();
 
         assertThat(chain.set.indexOf(key("spare").publicKey())).contains(new ValidatorIndex(1));
@@ -174,7 +219,11 @@ class MemberKeysTest {
         chain.endEpoch();
         assertThat(chain.send("d operator", MemberChain.join("d"))).isEqualTo("MEMBER_LEFT");
 
-        chain.approve(chain.propose(action -> action.getSetStakeBuilder().setMember("d").setStake(5)), "a", "b");
+        chain.approve(
+                chain.propose(
+                        action -> action.getSetStakeBuilder().setMember("d").setStake(5)),
+                "a",
+                "b");
         chain.send("d operator", MemberChain.join("d"));
         chain.endEpoch();
 
@@ -186,10 +235,17 @@ class MemberKeysTest {
         chain.send("b operator", chain.register("b/ci", "ci"));
         Operation request = signed(chain.request("c", action -> action.getLeaveBuilder()), "c owner");
 
-        assertThat(Stream.of(chain.transaction("b operator", InstanceRules.revoke("b/ci")), chain.transaction("b node", request),
-                        chain.transaction("b operator", write("b/x")), chain.transaction("ci", request)))
+        assertThat(Stream.of(
+                        chain.transaction("b operator", InstanceRules.revoke("b/ci")),
+                        chain.transaction("b node", request),
+                        chain.transaction("b operator", write("b/x")),
+                        chain.transaction("ci", request)))
                 .map(transaction -> chain.chain.share(chain.state(), transaction))
-                .containsExactly(new Application.Share("b", true), new Application.Share("b", true), new Application.Share("b", false), new Application.Share("b", false));
+                .containsExactly(
+                        new Application.Share("b", true),
+                        new Application.Share("b", true),
+                        new Application.Share("b", false),
+                        new Application.Share("b", false));
     }
 
     @Test
@@ -214,9 +270,11 @@ class MemberKeysTest {
         assertThat(hex.formatHex(KeyPossession.statement("b", owner, Role.NODE)))
                 .isEqualTo(hex.formatHex(Encoding.utf8("quorate.possession.v1")) + "0162" + "20" + owner + "04");
         assertThat(hex.formatHex(MemberFiles.statement(file.build())))
-                .isEqualTo(hex.formatHex(Encoding.utf8("quorate.member.v1")) + "0a0162" + "1224" + "0801" + "1220" + owner);
+                .isEqualTo(hex.formatHex(Encoding.utf8("quorate.member.v1")) + "0a0162" + "1224" + "0801" + "1220"
+                        + owner);
         assertThat(OwnerRequests.statement(ByteString.copyFromUtf8("x"))).isEqualTo(Encoding.utf8("quorate.owner.v1x"));
-        assertThat(Proposals.id(GovernanceProto.Proposal.newBuilder().setExpiry(1).build()))
+        assertThat(Proposals.id(
+                        GovernanceProto.Proposal.newBuilder().setExpiry(1).build()))
                 .isEqualTo(Sha256.hash(Encoding.utf8("quorate.proposal.v1"), hex.parseHex("1801")));
     }
 }

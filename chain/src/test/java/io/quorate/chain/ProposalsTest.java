@@ -1,30 +1,31 @@
 package io.quorate.chain;
 
-import io.quorate.protocol.types.Access;
-import java.util.function.Consumer;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.port.Application.Event;
-import io.quorate.chain.proto.GovernanceProto;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.quorate.chain.members.Members;
-import io.quorate.chain.governance.Proposals;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.quorate.protocol.types.Transaction;
-import io.quorate.chain.staking.ValidatorAccount;
-import io.quorate.protocol.types.ValidatorSet;
 import static io.quorate.chain.MemberChain.OK;
 import static io.quorate.chain.MemberChain.address;
 import static io.quorate.chain.MemberChain.signed;
 import static io.quorate.chain.MemberChain.write;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Int64Value;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.GovernanceProto;
 import io.quorate.chain.proto.GovernanceProto.Action;
 import io.quorate.chain.proto.GovernanceProto.Proposal;
 import io.quorate.chain.proto.GovernanceProto.Status;
 import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
-import com.google.protobuf.Int64Value;
+import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.protocol.port.Application.Event;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Transaction;
+import io.quorate.protocol.types.ValidatorSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** How proposals are approved, and what their actions do. */
 class ProposalsTest {
@@ -47,7 +48,8 @@ class ProposalsTest {
     }
 
     private String withdrawal(String member, Proposal proposal) {
-        return chain.ask(member, action -> action.getWithdrawBuilder().setProposal(Proposals.bytes(Proposals.id(proposal))));
+        return chain.ask(
+                member, action -> action.getWithdrawBuilder().setProposal(Proposals.bytes(Proposals.id(proposal))));
     }
 
     @Test
@@ -73,7 +75,8 @@ class ProposalsTest {
         chain.decide(admit(MemberChain.file("e"), 0));
 
         assertThat(chain.send("e operator", MemberChain.join("e"))).isEqualTo("NOT_A_VALIDATOR");
-        assertThat(chain.approve(chain.propose(expel("d")), "e").getApprovedPower()).isZero();
+        assertThat(chain.approve(chain.propose(expel("d")), "e").getApprovedPower())
+                .isZero();
     }
 
     @Test
@@ -86,7 +89,12 @@ class ProposalsTest {
     @Test
     void nobodyBlocksAProposalByUsingItsSaltFirst() {
         Proposal honest = chain.propose(expel("d"));
-        chain.approve(chain.propose(expel("a")).toBuilder().setSalt(honest.getSalt()).setExpiry(honest.getExpiry()).build(), "d");
+        chain.approve(
+                chain.propose(expel("a")).toBuilder()
+                        .setSalt(honest.getSalt())
+                        .setExpiry(honest.getExpiry())
+                        .build(),
+                "d");
         chain.approve(honest, "d");
         withdrawal("d", honest);
 
@@ -99,7 +107,10 @@ class ProposalsTest {
 
         assertThat(chain.approve(proposal, "a", "b", "c").getStatus()).isEqualTo(Status.FAILED);
 
-        GovernanceProto.Failure failure = new Proposals(chain.state()).find(Proposals.id(proposal)).orElseThrow().getFailure();
+        GovernanceProto.Failure failure = new Proposals(chain.state())
+                .find(Proposals.id(proposal))
+                .orElseThrow()
+                .getFailure();
         assertThat(failure.getAction()).isEqualTo(1);
         assertThat(Proposals.message(failure)).isEqualTo("the chain has no member nobody");
         assertThat(chain.send("d operator", write("d/x"))).isEqualTo(OK);
@@ -123,23 +134,35 @@ class ProposalsTest {
         Proposal proposal = chain.propose(stake("a", 99));
         chain.approve(proposal, "c", "d");
 
-        chain.decide(expel("d"), action -> action.getReplaceOwnerBuilder().setMember("c").getOwnerBuilder().setKey(chain.newKey("c", "heir", Role.OWNER)));
+        chain.decide(
+                expel("d"),
+                action -> action.getReplaceOwnerBuilder()
+                        .setMember("c")
+                        .getOwnerBuilder()
+                        .setKey(chain.newKey("c", "heir", Role.OWNER)));
 
         GovernanceProto.Tally tally = chain.approve(proposal, "a", "b");
         assertThat(List.of(tally.getApprovedPower(), tally.getQuorum())).containsExactly(20L, 27L);
         chain.send("a node", signed(chain.request("c", action -> action.setApprove(proposal)), "heir"));
-        assertThat(new Proposals(chain.state()).find(Proposals.id(proposal)).orElseThrow().getStatus()).isEqualTo(Status.EXECUTED);
+        assertThat(new Proposals(chain.state())
+                        .find(Proposals.id(proposal))
+                        .orElseThrow()
+                        .getStatus())
+                .isEqualTo(Status.EXECUTED);
     }
 
     @Test
     void aJailedApproverDoesNotCountUnlessItIsTheLastValidator() {
         chain.send("a node", chain.accusation("d", chain.epoch, chain.set, 1_001));
-        assertThat(chain.approve(chain.propose(expel("c")), "d").getApprovedPower()).isZero();
+        assertThat(chain.approve(chain.propose(expel("c")), "d").getApprovedPower())
+                .isZero();
 
         MemberChain alone = new MemberChain(Access.MEMBERS, "a");
         alone.send("a node", alone.accusation("a", alone.epoch, alone.set, 1_001));
         alone.endEpoch();
-        assertThat(alone.approve(alone.propose(admit(MemberChain.file("b"), 5)), "a").getStatus()).isEqualTo(Status.EXECUTED);
+        assertThat(alone.approve(alone.propose(admit(MemberChain.file("b"), 5)), "a")
+                        .getStatus())
+                .isEqualTo(Status.EXECUTED);
     }
 
     @Test
@@ -153,8 +176,12 @@ class ProposalsTest {
         chain.endEpoch();
         assertThat(chain.validators()).containsExactly("a:10", "b:10", "c:10");
         assertThat(chain.note("d/x")).isNotEmpty();
-        assertThat(chain.send("a node", chain.accusation("d", new Epoch(1), before, 1_001))).isEqualTo(OK);
-        assertThat(chain.approve(chain.propose(admit(MemberChain.file("d"), 10)), "a", "b").getStatus()).as("its name is not reused").isEqualTo(Status.FAILED);
+        assertThat(chain.send("a node", chain.accusation("d", new Epoch(1), before, 1_001)))
+                .isEqualTo(OK);
+        assertThat(chain.approve(chain.propose(admit(MemberChain.file("d"), 10)), "a", "b")
+                        .getStatus())
+                .as("its name is not reused")
+                .isEqualTo(Status.FAILED);
     }
 
     @Test
@@ -188,7 +215,9 @@ class ProposalsTest {
 
     @Test
     void theLargestAdmissionFitsIntoATransaction() {
-        List<Consumer<Action.Builder>> admissions = IntStream.range(0, Proposals.MAX_KEYS / 4).mapToObj(number -> admit(MemberChain.file("new-" + number), 1)).toList();
+        List<Consumer<Action.Builder>> admissions = IntStream.range(0, Proposals.MAX_KEYS / 4)
+                .mapToObj(number -> admit(MemberChain.file("new-" + number), 1))
+                .toList();
         Proposal.Builder proposal = chain.propose().toBuilder();
         admissions.forEach(action -> action.accept(proposal.addActionsBuilder()));
 
@@ -197,17 +226,23 @@ class ProposalsTest {
 
     @Test
     void parametersAndSettingsChangeWithTheNextEpoch() {
-        chain.decide(action -> action.getSetParametersBuilder().getParametersBuilder().setBlockIntervalMillis(500));
-        chain.decide(action -> action.getSetParametersBuilder().addSettingsBuilder().setModule("notes").setSettings(Int64Value.of(3).toByteString()));
+        chain.decide(action ->
+                action.getSetParametersBuilder().getParametersBuilder().setBlockIntervalMillis(500));
+        chain.decide(action -> action.getSetParametersBuilder()
+                .addSettingsBuilder()
+                .setModule("notes")
+                .setSettings(Int64Value.of(3).toByteString()));
         chain.send("b operator", write("b/before"));
         assertThat(chain.chain.parameters(chain.state())).contains(chain.genesis.parameters());
 
         chain.endEpoch();
         chain.send("b operator", write("b/after"));
 
-        assertThat(chain.chain.parameters(chain.state()).orElseThrow().blockInterval()).hasMillis(500);
+        assertThat(chain.chain.parameters(chain.state()).orElseThrow().blockInterval())
+                .hasMillis(500);
         assertThat(chain.chain.parameters(chain.state()).orElseThrow().delta()).isEqualTo(chain.genesis.delta());
-        assertThat(List.of(chain.note("b/before"), chain.note("b/after"))).containsExactly("v1 setting 0", "v1 setting 3");
+        assertThat(List.of(chain.note("b/before"), chain.note("b/after")))
+                .containsExactly("v1 setting 0", "v1 setting 3");
     }
 
     @Test
@@ -220,23 +255,37 @@ class ProposalsTest {
                         parameters -> parameters.setMaxBlockTransactions(0),
                         parameters -> parameters.setMaxBlockOperations(Transaction.MAX_OPERATIONS - 1),
                         parameters -> parameters.setEquivocationPenalty(10_001))
-                .map(change -> chain.propose(action -> change.accept(action.getSetParametersBuilder().getParametersBuilder())))
-                .forEach(proposal -> assertThat(approval("a", proposal)).as("%s", proposal).isEqualTo("OUT_OF_RANGE"));
-        assertThat(chain.decide(action -> action.getSetParametersBuilder().addSettingsBuilder().setModule("notes").setSettings(Int64Value.of(-1).toByteString())))
+                .map(change -> chain.propose(
+                        action -> change.accept(action.getSetParametersBuilder().getParametersBuilder())))
+                .forEach(proposal ->
+                        assertThat(approval("a", proposal)).as("%s", proposal).isEqualTo("OUT_OF_RANGE"));
+        assertThat(chain.decide(action -> action.getSetParametersBuilder()
+                        .addSettingsBuilder()
+                        .setModule("notes")
+                        .setSettings(Int64Value.of(-1).toByteString())))
                 .isEqualTo("INVALID_SETTINGS");
     }
 
     @Test
     void evidenceIsJudgedByTheParametersOfItsOwnEpoch() {
         ValidatorSet first = chain.set;
-        chain.decide(action -> action.getSetParametersBuilder().getParametersBuilder().setMaxBlockTransactions(10).setInvalidProposalPenalty(10_000));
+        chain.decide(action -> action.getSetParametersBuilder()
+                .getParametersBuilder()
+                .setMaxBlockTransactions(10)
+                .setInvalidProposalPenalty(10_000));
         chain.endEpoch();
 
-        assertThat(chain.send("a node", chain.accusation("b", new Epoch(1), first, 11))).isEqualTo("INVALID_EVIDENCE");
-        assertThat(chain.send("a node", chain.accusation("c", new Epoch(1), first, 1_001))).isEqualTo(OK);
-        assertThat(chain.send("a node", chain.accusation("d", new Epoch(2), chain.set, 11))).isEqualTo(OK);
+        assertThat(chain.send("a node", chain.accusation("b", new Epoch(1), first, 11)))
+                .isEqualTo("INVALID_EVIDENCE");
+        assertThat(chain.send("a node", chain.accusation("c", new Epoch(1), first, 1_001)))
+                .isEqualTo(OK);
+        assertThat(chain.send("a node", chain.accusation("d", new Epoch(2), chain.set, 11)))
+                .isEqualTo(OK);
 
-        assertThat(Stream.of("b", "c", "d")).map(name -> ValidatorAccount.get(chain.state(), Members.key(address(name + " owner"))).stake().units())
+        assertThat(Stream.of("b", "c", "d"))
+                .map(name -> ValidatorAccount.get(chain.state(), Members.key(address(name + " owner")))
+                        .stake()
+                        .units())
                 .containsExactly(10L, 9L, 0L);
     }
 }

@@ -1,36 +1,44 @@
 package io.quorate.chain;
 
-import io.quorate.chain.governance.Configuration;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.quorate.chain.governance.Governance;
-import io.quorate.crypto.hash.Hash;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.quorate.chain.governance.Proposals;
-import io.quorate.chain.module.Store;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.quorate.chain.MemberChain.OK;
 import static io.quorate.chain.MemberChain.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import io.quorate.chain.MemberChain.Notes;
-import io.quorate.chain.proto.GovernanceProto.Action;
+
 import com.google.protobuf.StringValue;
+import io.quorate.chain.MemberChain.Notes;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.governance.Governance;
+import io.quorate.chain.governance.Proposals;
+import io.quorate.chain.module.Store;
+import io.quorate.chain.proto.GovernanceProto.Action;
+import io.quorate.crypto.hash.Hash;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When an upgrade begins, and what happens if it fails or a node lacks it. */
 class UpgradeTest {
     private final MemberChain chain = new MemberChain();
 
     private Consumer<Action.Builder> upgrade(int protocol, int version, Duration delay) {
-        return action -> action.getScheduleUpgradeBuilder().setName("next").setTime(chain.time.plus(delay).millis())
-                .setProtocolVersion(protocol).addModulesBuilder().setName("notes").setVersion(version);
+        return action -> action.getScheduleUpgradeBuilder()
+                .setName("next")
+                .setTime(chain.time.plus(delay).millis())
+                .setProtocolVersion(protocol)
+                .addModulesBuilder()
+                .setName("notes")
+                .setVersion(version);
     }
 
     private void declareReady(String... members) {
-        Hash proposal = Proposals.id(Configuration.upgrade(chain.state()).orElseThrow().getProposal());
+        Hash proposal =
+                Proposals.id(Configuration.upgrade(chain.state()).orElseThrow().getProposal());
         for (String member : members) {
-            assertThat(chain.send(member + " operator", Governance.declareReady(proposal))).isEqualTo(OK);
+            assertThat(chain.send(member + " operator", Governance.declareReady(proposal)))
+                    .isEqualTo(OK);
         }
     }
 
@@ -74,13 +82,15 @@ class UpgradeTest {
         assertThat(chain.chain.unsupported(chain.state())).isEmpty();
         chain.endEpoch();
 
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow()).startsWith("upgrade next needs version 2 of module notes");
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+                .startsWith("upgrade next needs version 2 of module notes");
         assertThatIllegalStateException().isThrownBy(() -> chain.block(false));
 
         chain.install(new Notes(2));
         assertThat(versionInNextEpoch()).isEqualTo("v2");
         chain.install();
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow()).startsWith("the chain needs version 2 of module notes");
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+                .startsWith("the chain needs version 2 of module notes");
     }
 
     @Test
@@ -90,7 +100,8 @@ class UpgradeTest {
         declareReady("a", "b", "c");
         chain.endEpoch();
 
-        assertThat(chain.chain.unsupported(chain.state()).orElseThrow()).startsWith("upgrade next needs protocol version 2: install");
+        assertThat(chain.chain.unsupported(chain.state()).orElseThrow())
+                .startsWith("upgrade next needs protocol version 2: install");
     }
 
     @ParameterizedTest
@@ -112,19 +123,24 @@ class UpgradeTest {
         assertThat(versionInNextEpoch()).isEqualTo("v1");
         assertThat(chain.note("migrated")).isEmpty();
         assertThat(Configuration.upgrade(chain.state())).isEmpty();
-        assertThat(chain.events).filteredOn(event -> event.name().equals("governance.upgrade.cancelled"))
-                .map(event -> event.fields().get("reason")).containsExactly(code);
+        assertThat(chain.events)
+                .filteredOn(event -> event.name().equals("governance.upgrade.cancelled"))
+                .map(event -> event.fields().get("reason"))
+                .containsExactly(code);
     }
 
     @Test
     void readinessForACancelledUpgradeDoesNotCountForTheNext() {
         chain.install(new Notes(2), new Notes(3));
         chain.decide(upgrade(1, 2, Duration.ZERO));
-        Hash first = Proposals.id(Configuration.upgrade(chain.state()).orElseThrow().getProposal());
+        Hash first =
+                Proposals.id(Configuration.upgrade(chain.state()).orElseThrow().getProposal());
         declareReady("a", "b", "c");
         assertThat(chain.decide(upgrade(1, 3, Duration.ZERO))).isEqualTo("UPGRADE_PENDING");
 
-        assertThat(chain.decide(action -> action.getCancelUpgradeBuilder().setName("next"), upgrade(1, 3, Duration.ZERO))).isEqualTo(OK);
+        assertThat(chain.decide(
+                        action -> action.getCancelUpgradeBuilder().setName("next"), upgrade(1, 3, Duration.ZERO)))
+                .isEqualTo(OK);
 
         assertThat(chain.send("d operator", Governance.declareReady(first))).isEqualTo("NO_SUCH_UPGRADE");
         assertThat(versionInNextEpoch()).isEqualTo("v1");
@@ -133,7 +149,10 @@ class UpgradeTest {
     @Test
     void anUpgradeNeitherKeepsAVersionNorAddsAReservedName() {
         assertThat(chain.decide(upgrade(1, 1, Duration.ZERO))).isEqualTo("INVALID_UPGRADE");
-        assertThat(chain.decide(upgrade(1, 2, Duration.ZERO).andThen(action -> action.getScheduleUpgradeBuilder().getModulesBuilder(0).setName("members"))))
+        assertThat(chain.decide(upgrade(1, 2, Duration.ZERO)
+                        .andThen(action -> action.getScheduleUpgradeBuilder()
+                                .getModulesBuilder(0)
+                                .setName("members"))))
                 .isEqualTo("INVALID_UPGRADE");
     }
 }

@@ -1,16 +1,15 @@
 package io.quorate.api.module;
 
 import com.google.protobuf.ByteString;
+import io.quorate.chain.ModuleSource;
+import io.quorate.chain.SchemaCodec;
 import io.quorate.chain.module.ChainModule;
-import java.util.HashMap;
 import io.quorate.ledger.Ledger;
+import io.quorate.protocol.types.ModuleSpec;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.quorate.chain.ModuleSource;
-import io.quorate.protocol.types.ModuleSpec;
 import java.util.Optional;
-import io.quorate.chain.SchemaCodec;
-
 
 /** Finds built-in modules, and those in the operator's jars. A jar runs only once the chain names its hash. Thread-safe. */
 final class JarModules implements ModuleSource {
@@ -26,26 +25,33 @@ final class JarModules implements ModuleSource {
         this.jars = List.copyOf(jars);
     }
 
-    
-
     @Override
     public Optional<ChainModule<?, ?, ?, ?>> find(ModuleSpec spec) {
         if (spec.jar().isEmpty()) {
             return BUILT_IN.find(spec);
         }
         ByteString schema = spec.jar().get().schema();
-        return jarOf(spec).stream().flatMap(jar -> load(jar).stream())
-                .filter(module -> SchemaCodec.describes(schema, module.schema())).findFirst();
+        return jarOf(spec).stream()
+                .flatMap(jar -> load(jar).stream())
+                .filter(module -> SchemaCodec.describes(schema, module.schema()))
+                .findFirst();
     }
 
     @Override
     public synchronized Optional<String> defect(ModuleSpec spec) {
-        return jarOf(spec).filter(jar -> find(spec).isEmpty())
-                .map(jar -> broken.getOrDefault(jar, "the schema of module " + spec.name() + " that the chain names differs from that in " + jar.file()));
+        return jarOf(spec)
+                .filter(jar -> find(spec).isEmpty())
+                .map(jar -> broken.getOrDefault(
+                        jar,
+                        "the schema of module " + spec.name() + " that the chain names differs from that in "
+                                + jar.file()));
     }
 
     private Optional<ModuleJar> jarOf(ModuleSpec spec) {
-        return spec.jar().flatMap(named -> jars.stream().filter(jar -> jar.hash().equals(named.hash())).findFirst());
+        return spec.jar()
+                .flatMap(named -> jars.stream()
+                        .filter(jar -> jar.hash().equals(named.hash()))
+                        .findFirst());
     }
 
     private synchronized List<ChainModule<?, ?, ?, ?>> load(ModuleJar jar) {

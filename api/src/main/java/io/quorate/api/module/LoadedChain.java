@@ -1,22 +1,16 @@
 package io.quorate.api.module;
 
-import io.quorate.chain.ModuleSource;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
-import io.quorate.chain.SchemaCodec;
-import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.ModuleSource;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.replica.GenesisBlock;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A genesis with the code of all its modules. The one place where nodes and commands create a {@link Chain}. Immutable. */
@@ -54,7 +48,9 @@ public final class LoadedChain {
         for (ModuleSpec spec : genesis.modules()) {
             if (spec.jar().isPresent() && modules.find(spec).isEmpty()) {
                 Hash hash = spec.jar().get().hash();
-                throw modules.defect(spec).map(IllegalArgumentException::new).orElseGet(() -> missing(genesis, spec, hash, jars));
+                throw modules.defect(spec)
+                        .map(IllegalArgumentException::new)
+                        .orElseGet(() -> missing(genesis, spec, hash, jars));
             }
         }
         return new LoadedChain(genesis, modules);

@@ -1,25 +1,25 @@
 package io.quorate.node.runtime;
 
-import io.quorate.protocol.types.BlockTime;
 import com.google.protobuf.ByteString;
 import io.quorate.chain.Chain;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.chain.governance.Configuration;
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.quorate.chain.governance.Governance;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.quorate.chain.members.Members;
-import java.util.Optional;
 import io.quorate.chain.governance.Proposals;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.members.Sender;
-import io.quorate.crypto.signature.Signer;
-import io.quorate.protocol.types.Transaction;
 import io.quorate.chain.proto.GovernanceProto.UpgradePlan;
 import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Declares on chain that this validator's member is ready, once the node has all that a scheduled upgrade needs. Until
@@ -68,8 +68,9 @@ final class UpgradeReadiness {
 
     private void declare(UpgradePlan scheduled, Sender sender, BlockTime time) {
         if (!(sender instanceof Sender.Active active) || !sender.has(Role.OPERATOR)) {
-            warn("cannot declare that this node is ready for upgrade " + scheduled.getUpgrade().getName() + ": its account key "
-                    + sender.address() + " is not an active operator key. The owner adds one with quorate member add-key");
+            warn("cannot declare that this node is ready for upgrade "
+                    + scheduled.getUpgrade().getName() + ": its account key " + sender.address()
+                    + " is not an active operator key. The owner adds one with quorate member add-key");
             return;
         }
         boolean pending = plan.equals(scheduled.getProposal()) && !time.isAfter(expiry);
@@ -79,7 +80,11 @@ final class UpgradeReadiness {
         plan = scheduled.getProposal();
         expiry = time.plus(RETRY_INTERVAL);
         // The expiry tells the attempts apart, so they need no salt.
-        Transaction.Draft draft = new Transaction.Draft(chainId, operator.publicKey(), new Transaction.Salt(0, 0), expiry,
+        Transaction.Draft draft = new Transaction.Draft(
+                chainId,
+                operator.publicKey(),
+                new Transaction.Salt(0, 0),
+                expiry,
                 List.of(Governance.declareReady(Proposals.id(plan)).encode()));
         submit.accept(draft.signed(operator.sign(draft.signingBytes())));
     }

@@ -279,12 +279,16 @@ final class Wiring {
                 () -> unreachableBootnodes
                         .fatalError(genesis, published.snapshot().head().height(), network.known())
                         .ifPresent(termination::misconfigured));
-        UpgradeReadiness readiness = new UpgradeReadiness(genesis.chain(), chain, keys.account().signer(), transaction -> transactionIntake.submit(List.of(transaction)));
+        UpgradeReadiness readiness = new UpgradeReadiness(
+                genesis.chain(),
+                chain,
+                keys.account().signer(),
+                transaction -> transactionIntake.submit(List.of(transaction)));
         events.every(CHECK_INTERVAL, () -> {
             ReplicaSnapshot replica = published.snapshot();
             readiness.check(store.state(), replica.head().time(), replica.self().isPresent());
         });
- DiskLog diskLog = new DiskLog();
+        DiskLog diskLog = new DiskLog();
         resources
                 .add(TimerThread.named("disk-monitor"))
                 .every(DiskMonitor.INTERVAL, () -> diskLog.report(diskMonitor.sample()));

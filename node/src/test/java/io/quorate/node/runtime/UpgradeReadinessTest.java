@@ -1,43 +1,45 @@
 package io.quorate.node.runtime;
 
-import java.util.ArrayList;
-import io.quorate.protocol.port.Application.BlockContext;
-import io.quorate.protocol.types.BlockTime;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
-import io.quorate.chain.Chain;
-import io.quorate.node.config.Chains;
-import io.quorate.chain.governance.Configuration;
-import io.quorate.crypto.keystore.DevelopmentKeys;
-import java.time.Duration;
-import io.quorate.protocol.types.Epoch;
-import io.quorate.protocol.port.Application.Execution;
-import io.quorate.protocol.types.Genesis;
-import io.quorate.chain.proto.GovernanceProto;
-import io.quorate.protocol.types.Height;
-import java.util.List;
 import io.quorate.api.module.LoadedChain;
-import java.util.Map;
+import io.quorate.chain.Chain;
 import io.quorate.chain.ModuleErrors;
-import io.quorate.chain.module.Operation;
-import java.util.Optional;
+import io.quorate.chain.governance.Configuration;
 import io.quorate.chain.governance.OwnerRequests;
 import io.quorate.chain.governance.Proposals;
-import io.quorate.protocol.port.ReadableState;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.GovernanceProto;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.Chains;
+import io.quorate.protocol.port.Application.BlockContext;
+import io.quorate.protocol.port.Application.Execution;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
-import org.junit.jupiter.api.Test;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Transaction;
-import java.util.TreeMap;
 import io.quorate.protocol.types.ValidatorIndex;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 
 /** A validator declares that it is ready by itself, and only if it is. */
 class UpgradeReadinessTest {
     private final Genesis genesis = Chains.load("dev");
     private final Chain chain = LoadedChain.of(genesis).create(SignatureSchemes.ed25519(), ModuleErrors.IGNORE);
     private final Signer alice = DevelopmentKeys.ALICE.account().signer();
-    private final Map<StateKey, Optional<byte[]>> entries = new TreeMap<>(chain.genesis(genesis).changes().entries());
+    private final Map<StateKey, Optional<byte[]>> entries =
+            new TreeMap<>(chain.genesis(genesis).changes().entries());
     private final ReadableState state = key -> entries.getOrDefault(key, Optional.empty());
     private final List<Transaction> sent = new ArrayList<>();
     private final UpgradeReadiness readiness = new UpgradeReadiness(genesis.chain(), chain, alice, sent::add);
@@ -46,17 +48,27 @@ class UpgradeReadinessTest {
 
     private void execute(Transaction transaction) {
         height = height.next();
-        BlockContext block = new BlockContext(height, new Epoch(1), now, genesis.validators(), new ValidatorIndex(0), false);
-        entries.putAll(((Execution) chain.execute(state, block, List.of(transaction))).changes().entries());
+        BlockContext block =
+                new BlockContext(height, new Epoch(1), now, genesis.validators(), new ValidatorIndex(0), false);
+        entries.putAll(((Execution) chain.execute(state, block, List.of(transaction)))
+                .changes()
+                .entries());
     }
 
     private void schedule(int protocolVersion) {
         BlockTime expiry = now.plus(Duration.ofMinutes(1));
         GovernanceProto.OwnerAction.Builder approve = GovernanceProto.OwnerAction.newBuilder();
-        approve.getApproveBuilder().setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES])).setExpiry(expiry.millis())
-                .addActionsBuilder().getScheduleUpgradeBuilder().setName("next").setProtocolVersion(protocolVersion);
-        Operation request = OwnerRequests.operation(OwnerRequests.sign(OwnerRequests.of(genesis.chain(), "alice", 1, expiry, List.of(approve.build())), alice));
-        Transaction.Draft draft = new Transaction.Draft(genesis.chain(), alice.publicKey(), new Transaction.Salt(0, 0), expiry, List.of(request.encode()));
+        approve.getApproveBuilder()
+                .setSalt(ByteString.copyFrom(new byte[Proposals.SALT_BYTES]))
+                .setExpiry(expiry.millis())
+                .addActionsBuilder()
+                .getScheduleUpgradeBuilder()
+                .setName("next")
+                .setProtocolVersion(protocolVersion);
+        Operation request = OwnerRequests.operation(OwnerRequests.sign(
+                OwnerRequests.of(genesis.chain(), "alice", 1, expiry, List.of(approve.build())), alice));
+        Transaction.Draft draft = new Transaction.Draft(
+                genesis.chain(), alice.publicKey(), new Transaction.Salt(0, 0), expiry, List.of(request.encode()));
         execute(draft.signed(alice.sign(draft.signingBytes())));
         assertThat(Configuration.upgrade(state)).isPresent();
     }

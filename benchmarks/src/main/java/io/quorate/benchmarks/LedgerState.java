@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Sha256;
@@ -65,6 +66,10 @@ final class LedgerState {
      * @param outsiders number of accounts with the same stake outside the validator set
      */
     LedgerState(int validators, int outsiders) {
+this(validators, outsiders, Ledger.SPECS);
+}
+
+LedgerState(int validators, int outsiders, List<ModuleSpec> modules) {
         this.genesis = new Genesis(
                         new ChainId(Sha256.hash(bytes("benchmark"))),
                         "benchmark",
@@ -87,7 +92,7 @@ final class LedgerState {
                                 .mapToObj(
                                         number -> new Staking.Allotment(key(outsider(number)), new VotingPower(STAKE)))
                                 .toList()))
-                .withModules(Ledger.SPECS);
+                .withModules(modules);
         this.set = genesis.validators();
         this.ledger = Ledger.chain(genesis, ED25519, ED25519);
         apply(ledger.genesis(genesis).changes());

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.ledger.values.KvModule;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
@@ -47,8 +49,18 @@ public enum Workload {
                     instance(number), "decision-" + number / VOTES, "value-" + number % 3, Optional.of(INSTANCES));
         }
     },
-    /** Casts votes that are weighted by stake, on decisions whose electorate lists a thousand instances. */
+    /** Casts votes that are weighted by grants of genesis, on decisions whose electorate lists a thousand instances. */
     CAST_WEIGHTED_VOTE {
+@Override
+LedgerState genesis() {
+    QuorumProto.Settings.Builder settings = QuorumModule.SCHEMA.settings().toBuilder();
+    for (int number = 0; number < INSTANCES; number++) {
+        settings.addWeightsBuilder().setAccount(LedgerState.key(instance(number)).toHex()).setWeight(1);
+    }
+    return new LedgerState(FEW_VALIDATORS, BLOCK, List.of(QuorumModule.SCHEMA.spec(settings.build()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings())));
+}
+
+
         @Override
         void prepare(LedgerState state) {
             List<String> all =

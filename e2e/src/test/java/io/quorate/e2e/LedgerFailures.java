@@ -94,18 +94,18 @@ final class LedgerFailures {
 
     static Operation open(String topic, int total) {
         return open(
-                topic, new Electorate.Open(total), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline());
+                topic, new Electorate.Open(total), QuorumKind.PLURALITY, Weighting.EQUAL, BallotRule.withoutDeadline());
     }
 
     static Operation open(String topic, int total, BallotRule ballot) {
-        return open(topic, new Electorate.Open(total), QuorumKind.MAJORITY, Weighting.EQUAL, ballot);
+        return open(topic, new Electorate.Open(total), QuorumKind.PLURALITY, Weighting.EQUAL, ballot);
     }
 
     static Operation open(String topic, Weighting weighting, String... listed) {
         return open(
                 topic,
                 new Electorate.Listed(List.of(listed)),
-                QuorumKind.MAJORITY,
+                QuorumKind.PLURALITY,
                 weighting,
                 BallotRule.withoutDeadline());
     }
@@ -285,7 +285,7 @@ final class LedgerFailures {
                 fails(code, sealed.sender(), commit(sealed.instance(2), sealed.topic(), "yes"));
             }
             case "NO_WEIGHT" -> fails(code, sender, register(one), open(topic, Weighting.EFFECTIVE, one));
-            case "WEIGHT_LIMIT" -> tooHeavy(topic);
+            case "SHARED_WEIGHT" -> countedTwice(topic);
             case "NOT_IN_ELECTORATE" ->
                 fails(
                         code,
@@ -399,15 +399,15 @@ final class LedgerFailures {
                 new StakingOperation.RotateKey(ledger.newAccount().publicKey(), none, none));
     }
 
-    private void tooHeavy(String topic) throws Exception {
+    private void countedTwice(String topic) throws Exception {
         List<Operation> operations = new ArrayList<>();
-        String[] heavy = new String[5];
+        String[] heavy = new String[2];
         for (int i = 0; i < heavy.length; i++) {
             heavy[i] = ledger.name("heavy");
             operations.add(register(heavy[i]));
         }
         operations.add(open(topic, Weighting.STAKE, heavy));
-        ledger.fails(QuorumFailures.WEIGHT_LIMIT.code(), LedgerByCurl.HEAVY, operations);
+        ledger.fails(QuorumFailures.SHARED_WEIGHT.code(), LedgerByCurl.HEAVY, operations);
     }
 
     private void pruning(Signer sender, String instance, String topic) throws Exception {

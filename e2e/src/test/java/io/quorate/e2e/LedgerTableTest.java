@@ -143,18 +143,19 @@ class LedgerTableTest {
         }
 
         @Test
-        void theWeightOfAnInstanceIsOneUnlessGenesisOrItsStakeSaysMore() throws Exception {
+        void theWeightOfAnInstanceIsItsStakeOrWhatGenesisGrants() throws Exception {
             String topic = ledger().name("weights");
             String one = instanceOf(ledger().newAccount());
             String seven = instanceOf(SEVEN);
             String heavy = instanceOf(HEAVY);
             String validator = instanceOf(account(ALICE));
 
-            ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, one, seven, heavy, validator));
+            ledger().fails("NO_WEIGHT", ledger().newAccount(), List.of(open(topic, Weighting.STAKE, one, seven)));
+ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, seven, heavy, validator));
 
             assertThat(weights(topic))
                     .containsExactlyInAnyOrderEntriesOf(
-                            Map.of(one, 1L, seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
+                            Map.of(seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
         }
 
         @Test
@@ -175,7 +176,7 @@ class LedgerTableTest {
             ledger().succeed(sender, vote(instance, other, "yes"));
             JsonNode rules = ledger().decision(other).path("rules");
             assertThat(rules.path("totalInstances").asInt()).isEqualTo(3);
-            assertThat(rules.path("quorum").asText()).isEqualTo("majority");
+            assertThat(rules.path("quorum").asText()).isEqualTo("plurality");
             assertThat(rules.path("weighting").asText()).isEqualTo("equal");
             assertThat(rules.path("ballot").asText()).isEqualTo("open");
         }
@@ -457,8 +458,8 @@ class LedgerTableTest {
         @ParameterizedTest(name = "of {0}: majority {1}, supermajority {2}")
         @CsvSource({"1, 1, 1", "2, 2, 2", "3, 2, 2", "4, 3, 3", "5, 3, 4", "6, 4, 4", "7, 4, 5"})
         void quorum(int n, int majority, int supermajority) throws Exception {
-            for (QuorumKind quorum : List.of(QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)) {
-                int votes = quorum == QuorumKind.MAJORITY ? majority : supermajority;
+            for (QuorumKind quorum : List.of(QuorumKind.PLURALITY, QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)) {
+                int votes = quorum == QuorumKind.SUPERMAJORITY ? supermajority : majority;
                 Signer sender = ledger().newAccount();
                 String topic = ledger().name("quorum");
                 List<Operation> operations = new ArrayList<>();
@@ -542,8 +543,7 @@ class LedgerTableTest {
         @Test
         void weightingStake() throws Exception {
             String topic = ledger().name("stake");
-            Signer one = ledger().newAccount();
-            String[] light = {instanceOf(one), instanceOf(one)};
+            String heavy = instanceOf(HEAVY);
             String seven = instanceOf(SEVEN);
 
             alice().result(
@@ -554,18 +554,17 @@ class LedgerTableTest {
                                     "weighting",
                                     "stake",
                                     "instances",
-                                    List.of(light[0], light[1], seven)));
-            ledger().succeed(one, List.of(vote(light[0], topic, "many")));
-            Result decided = ledger().succeed(SEVEN, vote(seven, topic, "heavy"));
+                                    List.of(heavy, seven)));
+            ledger().succeed(SEVEN, vote(seven, topic, "light"));
+Result decided = ledger().succeed(HEAVY, vote(heavy, topic, "heavy"));
 
-            // Two of three have voted, and the value with the most weight wins.
-            assertThat(decided).isEqualTo(new QuorumResult.Voted(topic, 2, 2, Status.DECIDED, Optional.of("heavy")));
-        }
+assertThat(decided).isEqualTo(new QuorumResult.Voted(topic, 2, (HEAVY_WEIGHT + 7) / 2 + 1, Status.DECIDED, Optional.of("heavy")));
+}
 
-        @Test
+@Test
         void weightingEffective() throws Exception {
             String validators = instanceOf(account(BOB));
-            String nobodys = instanceOf(ledger().newAccount());
+            String granted = instanceOf(SEVEN);
 
             // Weights change with the epoch: try again if the epoch ended in between.
             for (int attempt = 0; ; attempt++) {
@@ -579,12 +578,12 @@ class LedgerTableTest {
                                         "weighting",
                                         "effective",
                                         "instances",
-                                        List.of(validators, nobodys)));
+                                        List.of(validators, granted)));
                 ObjectNode after = ledger().seat(account(BOB).publicKey()).orElseThrow();
                 if (after.path("epoch").equals(before.path("epoch"))) {
                     assertThat(weights(topic))
                             .containsExactlyInAnyOrderEntriesOf(
-                                    Map.of(validators, before.path("weight").asLong(), nobodys, 0L));
+                                    Map.of(validators, before.path("weight").asLong(), granted, 7L));
                     return;
                 }
                 assertThat(attempt).as("epochs that ended meanwhile").isLessThan(3);

@@ -37,7 +37,7 @@ class DeadlineTest {
     @Test
     void votesCountOnlyBeforeTheDeadline() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(rules(THREE, QuorumKind.MAJORITY, poll.until(100)));
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
 
         poll.then(99).vote("a=soup");
         poll.then(100);
@@ -50,7 +50,7 @@ class DeadlineTest {
     @Test
     void aResultIsNotChangedByTheDeadline() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(rules(THREE, QuorumKind.MAJORITY, poll.until(100)));
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
         poll.vote("a=soup b=stew");
 
         poll.then(100).chain.block();
@@ -73,7 +73,7 @@ class DeadlineTest {
     @Test
     void aQueryShowsTheExpiryBeforeABlockRecordsIt() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(rules(THREE, QuorumKind.MAJORITY, poll.until(100)));
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
 
         assertThat(poll.viewAt(99).status()).isEqualTo(Status.OPEN);
         assertThat(poll.viewAt(100).status()).isEqualTo(Status.EXPIRED);
@@ -89,7 +89,7 @@ class DeadlineTest {
     @Test
     void theFirstBlockAfterTheDeadlineClosesTheDecision() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(rules(THREE, QuorumKind.MAJORITY, poll.until(100)));
+        poll.open(rules(THREE, QuorumKind.PLURALITY, poll.until(100)));
 
         poll.then(250).chain.block();
 
@@ -109,10 +109,10 @@ class DeadlineTest {
         for (BallotRule passed :
                 List.of(poll.until(99), poll.until(100), poll.secret(99, 200), poll.secret(100, 200))) {
             Poll fresh = Poll.of("a", "b", "c");
-            assertThat(fresh.then(100).refusedOpen(rules(THREE, QuorumKind.MAJORITY, passed)))
+            assertThat(fresh.then(100).refusedOpen(rules(THREE, QuorumKind.PLURALITY, passed)))
                     .isEqualTo(FailureCode.DEADLINE_PASSED);
         }
-        poll.then(100).open(rules(THREE, QuorumKind.MAJORITY, poll.until(101)));
+        poll.then(100).open(rules(THREE, QuorumKind.PLURALITY, poll.until(101)));
     }
 
     /**
@@ -224,7 +224,7 @@ class DeadlineTest {
     @Test
     void aTransactionThatFailsLeavesNoDeadline() {
         Poll poll = Poll.of("a", "b");
-        OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.MAJORITY, poll.until(100)));
+        OpenDecision open = new OpenDecision(Poll.TOPIC, rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
         assertThat(poll.chain.fail(LedgerTestChain.BEN, open, Poll.cast("a", "x"), Poll.cast("b", "x")))
                 .isEqualTo(FailureCode.DECISION_CLOSED);
@@ -240,7 +240,7 @@ class DeadlineTest {
         List<Operation> operations = new ArrayList<>();
         BallotRule rule = new BallotRule.Open(Optional.of(chain.time().plus(Duration.ofSeconds(seconds))));
         for (String topic : names(prefix, count)) {
-            DecisionRules rules = rules(new Electorate.Open(1), QuorumKind.MAJORITY, rule);
+            DecisionRules rules = rules(new Electorate.Open(1), QuorumKind.PLURALITY, rule);
             operations.add(new OpenDecision(topic, rules));
         }
         List<Transaction> transactions = new ArrayList<>();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** ledger.md, Decisions: who may vote, by OpenDecision. */
 class ElectorateTest {
-    private static final DecisionRules OF_THREE = rules(listed("a", "b", "c"), QuorumKind.MAJORITY);
+    private static final DecisionRules OF_THREE = rules(listed("a", "b", "c"), QuorumKind.PLURALITY);
 
     @Test
     void anOpenElectorateIsTheFirstInstancesToVote() {
@@ -70,7 +70,7 @@ class ElectorateTest {
     void aMajorityOfTheListDecides(int listed, int quorum) {
         String[] ids =
                 List.of("a", "b", "c", "d", "e", "f", "g").subList(0, listed).toArray(String[]::new);
-        Poll poll = Poll.of(ids).open(rules(listed(ids), QuorumKind.MAJORITY));
+        Poll poll = Poll.of(ids).open(rules(listed(ids), QuorumKind.PLURALITY));
         for (int vote = 1; vote <= quorum; vote++) {
             assertThat(poll.vote(ids[vote - 1] + "=soup")).isEqualTo(vote < quorum ? Status.OPEN : Status.DECIDED);
         }
@@ -100,7 +100,7 @@ class ElectorateTest {
                             .map(RegisterInstance::new)
                             .toArray(Operation[]::new));
         }
-        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.MAJORITY)));
+        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
             chain.succeed(
                     BEN,
@@ -117,14 +117,14 @@ class ElectorateTest {
     void openingAgainFailsWithACodeThatDependsOnTheRules() {
         Poll poll = Poll.of("a", "b", "c").open(OF_THREE);
 
-        assertThat(poll.refusedOpen(rules(listed("c", "b", "a"), QuorumKind.MAJORITY)))
+        assertThat(poll.refusedOpen(rules(listed("c", "b", "a"), QuorumKind.PLURALITY)))
                 .isEqualTo(FailureCode.ALREADY_OPENED);
         for (DecisionRules other : List.of(
                 DecisionRules.ofFirst(3),
-                rules(listed("a", "b"), QuorumKind.MAJORITY),
+                rules(listed("a", "b"), QuorumKind.PLURALITY),
                 rules(listed("a", "b", "c"), QuorumKind.SUPERMAJORITY),
-                rules(listed("a", "b", "c"), QuorumKind.MAJORITY, poll.until(100)),
-                rules(listed("a", "b", "c"), QuorumKind.MAJORITY, poll.secret(100, 200)))) {
+                rules(listed("a", "b", "c"), QuorumKind.PLURALITY, poll.until(100)),
+                rules(listed("a", "b", "c"), QuorumKind.PLURALITY, poll.secret(100, 200)))) {
             assertThat(poll.refusedOpen(other)).isEqualTo(FailureCode.RULES_MISMATCH);
         }
         poll.vote("a=x b=x");

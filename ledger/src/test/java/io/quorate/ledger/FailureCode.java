@@ -34,10 +34,10 @@ enum FailureCode {
     TOO_EARLY,
     /** A commitment came after the deadline of commits, but before that of reveals. */
     TOO_LATE,
-    /** The listed instances have no weight. */
+    /** A listed instance has no weight. */
     NO_WEIGHT,
-    /** The total weight of the listed instances exceeds its limit. */
-    WEIGHT_LIMIT,
+    /** Two listed instances have their weight from the same stake or grant. */
+    SHARED_WEIGHT,
     /** The decision lists who may vote, and the instance is not among them. */
     NOT_IN_ELECTORATE,
     /** The instance has made no commitment in this decision. */

@@ -110,7 +110,7 @@ class GroupsTest {
                 () -> new Electorate.Grouped(List.of(), 1, 1),
                 () -> new Electorate.Grouped(List.of(List.of("a"), List.of()), 1, 1),
                 () -> rules(Poll.of().secret(100, 200), 1, 1, "a", "b"),
-                () -> new DecisionRules(groups, QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline()),
+                () -> new DecisionRules(groups, QuorumKind.PLURALITY, Weighting.EQUAL, BallotRule.withoutDeadline()),
                 () -> new DecisionRules(groups, QuorumKind.GROUPS, Weighting.STAKE, BallotRule.withoutDeadline()),
                 () -> new DecisionRules(
                         new Electorate.Open(3), QuorumKind.GROUPS, Weighting.EQUAL, BallotRule.withoutDeadline()))) {

@@ -116,7 +116,7 @@ class HistoryIndependenceTest {
                         new Electorate.Grouped(List.of(VOTERS.subList(0, 2), VOTERS.subList(2, 4)), 2, 1),
                         QuorumKind.GROUPS,
                         ballot);
-            default -> Poll.rules(new Electorate.Open(9), QuorumKind.MAJORITY, ballot);
+            default -> Poll.rules(new Electorate.Open(9), QuorumKind.PLURALITY, ballot);
         };
     }
 }

@@ -181,14 +181,14 @@ final class LedgerModel {
                     codes.add(FailureCode.NOT_REGISTERED);
                 }
             }
-            BigInteger total = weights.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-            if (total.signum() == 0) {
+            if (weights.containsValue(BigInteger.ZERO)) {
                 codes.add(FailureCode.NO_WEIGHT);
-            } else if (total.bitLength() > 63 || total.compareTo(BigInteger.ONE.shiftLeft(62)) > 0) {
-                codes.add(FailureCode.WEIGHT_LIMIT);
+            }
+            if (rules.weighting() != Weighting.EQUAL && weights.keySet().stream().map(instances::get).distinct().count() < weights.size()) {
+                codes.add(FailureCode.SHARED_WEIGHT);
             }
         }
-        Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
+Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
             codes.add(FailureCode.ALREADY_OPENED);
             if (!topic.rules().equals(rules)) {
                 codes.add(FailureCode.RULES_MISMATCH);
@@ -213,8 +213,7 @@ final class LedgerModel {
         return BigInteger.valueOf(
                 switch (weighting) {
                     case EQUAL -> 1;
-                    case STAKE -> stake.orElse(granted(key));
-                    case EFFECTIVE -> stake.orElse(0L); // all validators have full reputation and age 0
+                    case STAKE, EFFECTIVE -> stake.orElse(granted(key)); // all validators have full reputation and age 0
                 });
     }
 
@@ -422,8 +421,7 @@ final class LedgerModel {
         return limits.weights().stream()
                 .filter(weight -> weight.key().equals(key))
                 .mapToLong(LedgerTerms.Weight::weight)
-                .findFirst()
-                .orElse(1);
+                .findFirst().orElse(0);
     }
 
     /** The part of the bytes that counts against the quota of the key-value store. */

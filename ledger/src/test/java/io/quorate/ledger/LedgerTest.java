@@ -71,9 +71,11 @@ class LedgerTest {
     void theFormatsOfDecisionsStayTheSame() {
         List<String> roots = new ArrayList<>();
         LedgerTestChain chain = new LedgerTestChain(
-                new LedgerTerms(10, 10, 10, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, 5L))));
+                new LedgerTerms(10, 10, 10, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, 5L), new LedgerTerms.Weight(BEN, 2L))));
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
-        BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
+chain.succeed(BEN, new RegisterInstance("c"));
+chain.succeed(ANNA, new OpenDecision("weighted", new DecisionRules(new Electorate.Listed(List.of("a", "c")), QuorumKind.MAJORITY, Weighting.STAKE, BallotRule.withoutDeadline())));
+BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
         Electorate both = new Electorate.Listed(List.of("a", "b"));
         List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
@@ -82,8 +84,7 @@ class LedgerTest {
                                 "secret",
                                 new DecisionRules(
                                         both,
-                                        QuorumKind.SUPERMAJORITY,
-                                        Weighting.STAKE,
+                                        QuorumKind.SUPERMAJORITY, Weighting.EQUAL,
                                         new BallotRule.Secret(commits, commits.plus(LedgerTestChain.MINUTE)))),
                         new CommitBallot(
                                 "a", "secret", Commitment.of(LedgerTestChain.CHAIN, "secret", "a", "x", NONCE)),
@@ -95,7 +96,7 @@ class LedgerTest {
                                 "short",
                                 new DecisionRules(
                                         both,
-                                        QuorumKind.MAJORITY,
+                                        QuorumKind.PLURALITY,
                                         Weighting.EQUAL,
                                         new BallotRule.Open(Optional.of(commits)))),
                         vote("a", "short", "x"))));

@@ -77,7 +77,7 @@ class OperationTest {
                         "t",
                         new DecisionRules(
                                 new Electorate.Listed(List.of("x")),
-                                QuorumKind.MAJORITY,
+                                QuorumKind.PLURALITY,
                                 Weighting.EFFECTIVE,
                                 new BallotRule.Open(Optional.of(new BlockTime(5))))),
                 new OpenDecision("t", GROUPED),
@@ -144,7 +144,7 @@ class OperationTest {
         for (Weighting weighting : List.of(Weighting.STAKE, Weighting.EFFECTIVE)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new DecisionRules(
-                            new Electorate.Open(3), QuorumKind.MAJORITY, weighting, BallotRule.withoutDeadline()));
+                            new Electorate.Open(3), QuorumKind.PLURALITY, weighting, BallotRule.withoutDeadline()));
         }
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new BallotRule.Secret(new BlockTime(5), new BlockTime(5)));
@@ -168,7 +168,7 @@ class OperationTest {
                 "t",
                 new DecisionRules(
                         new Electorate.Listed(List.of(instances)),
-                        QuorumKind.MAJORITY,
+                        QuorumKind.PLURALITY,
                         Weighting.EQUAL,
                         BallotRule.withoutDeadline()));
     }

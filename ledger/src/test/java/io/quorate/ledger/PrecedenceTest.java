@@ -78,7 +78,7 @@ class PrecedenceTest {
 
         State() {
             chain.succeed(BEN, registering("a", "b", "c", "d", "e"));
-            chain.succeed(ALICE, registering("x", "y", "z", "p", "q"));
+            chain.succeed(ALICE, registering("x", "y"));
             open("open", BallotRule.withoutDeadline());
             open("closed", BallotRule.withoutDeadline());
             open("expired", new BallotRule.Open(Optional.of(at(500))));
@@ -134,11 +134,11 @@ class PrecedenceTest {
     }
 
     private static DecisionRules rulesWith(BallotRule ballot) {
-        return rules(listed("a", "b", "c", "d"), QuorumKind.MAJORITY, ballot);
+        return rules(listed("a", "b", "c", "d"), QuorumKind.PLURALITY, ballot);
     }
 
     private static DecisionRules ofTwo(BallotRule ballot) {
-        return rules(new Electorate.Open(2), QuorumKind.MAJORITY, ballot);
+        return rules(new Electorate.Open(2), QuorumKind.PLURALITY, ballot);
     }
 
     private static Operation[] registering(String... ids) {
@@ -210,8 +210,8 @@ class PrecedenceTest {
                         "ballot",
                         attempt -> attempt.ballot = attempt.state.secret(1_000, 2_000)),
                 new Fault(FailureCode.NO_WEIGHT, "list", attempt -> attempt.weighting = Weighting.EFFECTIVE),
-                new Fault(FailureCode.WEIGHT_LIMIT, "list", attempt -> {
-                    attempt.electorate = listed("x", "y", "z", "p", "q");
+                new Fault(FailureCode.SHARED_WEIGHT, "list", attempt -> {
+                    attempt.electorate = listed("x", "y");
                     attempt.weighting = Weighting.STAKE;
                 }),
                 TOO_MANY_OPEN,
@@ -221,7 +221,7 @@ class PrecedenceTest {
                 "new",
                 attempt -> new OpenDecision(
                         attempt.topic,
-                        new DecisionRules(attempt.electorate, QuorumKind.MAJORITY, attempt.weighting, attempt.ballot)));
+                        new DecisionRules(attempt.electorate, QuorumKind.PLURALITY, attempt.weighting, attempt.ballot)));
     }
 
     @TestFactory
@@ -350,7 +350,7 @@ class PrecedenceTest {
         LedgerTestChain chain = new State().chain;
         chain.succeed(BEN, vote("b", "open"));
         chain.succeed(BEN, vote("b", "new"));
-        chain.succeed(BEN, new OpenDecision("newer", rules(listed("a", "b"), QuorumKind.MAJORITY)));
+        chain.succeed(BEN, new OpenDecision("newer", rules(listed("a", "b"), QuorumKind.PLURALITY)));
         chain.succeed(BEN, commit("b", "committing"));
         chain.succeed(BEN, reveal("b", "revealing"));
         chain.succeed(ANNA, new PruneDecision("closed"));

@@ -80,7 +80,7 @@ class ProposedBlockTest {
         electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
         BlockTime deadline = chain.time().plus(Duration.ofHours(1));
         DecisionRules rules = Poll.rules(
-                new Electorate.Listed(electors), QuorumKind.MAJORITY, new BallotRule.Open(Optional.of(deadline)));
+                new Electorate.Listed(electors), QuorumKind.PLURALITY, new BallotRule.Open(Optional.of(deadline)));
         List<String> topics = IntStream.range(0, 100).mapToObj(i -> "t" + i).toList();
         topics.forEach(topic -> chain.succeed(ANNA, new QuorumOperation.OpenDecision(topic, rules)));
         chain.block(deadline.plus(Duration.ofSeconds(1)), List.of());
@@ -131,7 +131,7 @@ class ProposedBlockTest {
     void aLeaderEndsItsBlockBeforeItHasReadManyElectors(boolean failing) {
         List<String> electors = IntStream.range(0, 1_000).mapToObj(i -> "e" + i).toList();
         electors.forEach(id -> chain.succeed(ANNA, new QuorumOperation.RegisterInstance(id)));
-        DecisionRules rules = Poll.rules(new Electorate.Listed(electors), QuorumKind.MAJORITY);
+        DecisionRules rules = Poll.rules(new Electorate.Listed(electors), QuorumKind.PLURALITY);
         List<Transaction> openings = IntStream.range(0, 100)
                 .mapToObj(i -> chain.transaction(
                         ANNA,

@@ -35,7 +35,7 @@ class PruningTest {
 
     private static Poll decided() {
         Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
-        poll.open(rules(listed("a", "b", "c"), QuorumKind.MAJORITY));
+        poll.open(rules(listed("a", "b", "c"), QuorumKind.PLURALITY));
         poll.then(100).vote("a=soup");
         poll.then(200).vote("b=stew");
         return poll;
@@ -77,7 +77,7 @@ class PruningTest {
     @Test
     void pruningAnOpenDecisionIsRefused() {
         Poll poll = new Poll(new LedgerTestChain(HOUR), "a");
-        poll.open(rules(listed("a"), QuorumKind.MAJORITY, poll.until(100)));
+        poll.open(rules(listed("a"), QuorumKind.PLURALITY, poll.until(100)));
 
         assertThat(poll.refusedPrune()).isEqualTo(FailureCode.TOO_EARLY);
         poll.then(100).chain.block();
@@ -141,7 +141,7 @@ class PruningTest {
                             .toArray(Operation[]::new));
         }
         long registered = chain.queries().usage(BEN).bytes();
-        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.MAJORITY)));
+        chain.succeed(ANNA, new OpenDecision("t", rules(new Electorate.Listed(ids), QuorumKind.PLURALITY)));
         for (int from = 0; from < 501; from += 167) {
             chain.succeed(
                     BEN,
@@ -174,7 +174,7 @@ class PruningTest {
     @Test
     void onlyTheResultStaysChargedAfterPruning() {
         String large = "v".repeat(QuorumOperation.MAX_VOTE_BYTES);
-        for (QuorumKind quorum : List.of(QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)) {
+        for (QuorumKind quorum : List.of(QuorumKind.PLURALITY, QuorumKind.SUPERMAJORITY)) {
             Poll poll = new Poll(new LedgerTestChain(HOUR), "a", "b", "c");
             long bens = poll.chain.queries().usage(BEN).bytes();
             poll.chain.succeed(LedgerTestChain.key("carl"), new RegisterInstance("d"));
@@ -186,7 +186,7 @@ class PruningTest {
             poll.then(4_000).chain.succeed(ANNA, new PruneDecision(TOPIC));
             poll.chain.block();
 
-            boolean decided = quorum == QuorumKind.MAJORITY;
+            boolean decided = quorum == QuorumKind.PLURALITY;
             assertThat(poll.view().result()).isEqualTo(decided ? Optional.of(large) : Optional.empty());
             assertThat(poll.chain.queries().usage(BEN).bytes()).isEqualTo(bens);
             assertThat(poll.chain.queries().usage(LedgerTestChain.key("carl")).bytes())
@@ -254,7 +254,7 @@ class PruningTest {
                 }
                 operations.add(new OpenDecision(
                         "t" + (block * each + i + 1_000),
-                        rules(new Electorate.Listed(ids), QuorumKind.MAJORITY, soon)));
+                        rules(new Electorate.Listed(ids), QuorumKind.PLURALITY, soon)));
                 transactions.add(chain.transaction(ANNA, operations.toArray(Operation[]::new)));
             }
             chain.block(transactions.toArray(Transaction[]::new))

@@ -92,7 +92,7 @@ class RestartStateTest {
     @Test
     void commitmentsFromBeforeAndAfterTheRestartCountTogether() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(Poll.rules(Poll.listed("a", "b", "c"), QuorumKind.MAJORITY, poll.secret(100, 200)));
+        poll.open(Poll.rules(Poll.listed("a", "b", "c"), QuorumKind.PLURALITY, poll.secret(100, 200)));
         poll.commit("a=soup");
         poll.chain.restart(7);
         poll.chain.succeed(

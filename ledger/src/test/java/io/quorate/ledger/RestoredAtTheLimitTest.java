@@ -52,7 +52,7 @@ class RestoredAtTheLimitTest {
                         "timed" + i,
                         Poll.rules(
                                 new Electorate.Open(1),
-                                QuorumKind.MAJORITY,
+                                QuorumKind.PLURALITY,
                                 new BallotRule.Open(Optional.of(first.plus(Duration.ofSeconds(i)))))));
         prepare(LONG_VOTES, i -> vote("a", "long" + i, "x".repeat(QuorumOperation.MAX_VOTE_BYTES)));
         SortedMap<StateKey, byte[]> restored = RestoredStateTest.restored(chain.entries(), chain.root());

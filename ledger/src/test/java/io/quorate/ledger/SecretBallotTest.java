@@ -40,7 +40,7 @@ class SecretBallotTest {
     }
 
     private static Poll poll() {
-        return poll(QuorumKind.MAJORITY, listed(FOUR));
+        return poll(QuorumKind.PLURALITY, listed(FOUR));
     }
 
     @Test
@@ -71,14 +71,13 @@ class SecretBallotTest {
 
         DecisionView view = poll.view();
         assertThat(view.sealedBallots())
-                .containsExactly(new SealedBallot(
-                        "a",
+                .containsExactly(new SealedBallot("a", BEN,
                         1,
                         commitment("a", "soup"),
                         poll.chain.height().plus(-1),
                         commit.id(),
                         Optional.of(new SealedBallot.Reveal("soup", poll.chain.height(), reveal.id()))));
-        assertThat(view.votes()).containsExactly(new Ballot("a", "soup", 1, poll.chain.height(), reveal.id()));
+        assertThat(view.votes()).containsExactly(new Ballot("a", BEN, "soup", 1, poll.chain.height(), reveal.id()));
     }
 
     // ---- deadlines
@@ -150,7 +149,7 @@ class SecretBallotTest {
 
     @Test
     void aRevealInAnOpenBallotIsNotWithheld() {
-        Poll poll = Poll.of("a").open(rules(listed("a"), QuorumKind.MAJORITY));
+        Poll poll = Poll.of("a").open(rules(listed("a"), QuorumKind.PLURALITY));
 
         assertThat(poll.withheldAt(0, poll.chain.transaction(BEN, Poll.revealing("a", "soup"))))
                 .isEmpty();
@@ -225,7 +224,7 @@ class SecretBallotTest {
 
     @Test
     void anOpenElectorateIsTheFirstInstancesToCommit() {
-        Poll poll = poll(QuorumKind.MAJORITY, new Electorate.Open(3));
+        Poll poll = poll(QuorumKind.PLURALITY, new Electorate.Open(3));
         assertThat(poll.commit("a=x b=y c=y")).isEqualTo(3);
 
         assertThat(poll.refusedCommit("d", "x")).isEqualTo(FailureCode.ELECTORATE_FULL);
@@ -236,7 +235,7 @@ class SecretBallotTest {
     @Test
     void operationsForTheOtherKindOfBallotAreRefused() {
         assertThat(poll().refusedVote("a", "soup")).isEqualTo(FailureCode.RULES_MISMATCH);
-        Poll open = Poll.of("a").open(rules(listed("a"), QuorumKind.MAJORITY));
+        Poll open = Poll.of("a").open(rules(listed("a"), QuorumKind.PLURALITY));
         assertThat(open.refusedCommit("a", "soup")).isEqualTo(FailureCode.RULES_MISMATCH);
         assertThat(open.refusedReveal("a", "soup")).isEqualTo(FailureCode.RULES_MISMATCH);
         assertThat(Poll.of("a").refusedCommit("a", "soup"))

@@ -23,7 +23,7 @@ class StateEncodingTest {
     @Test
     void theEntriesOfModulesStayTheSame() {
         Poll poll = Poll.of("a", "b", "c");
-        poll.open(Poll.rules(Poll.listed("a", "b", "c"), QuorumKind.MAJORITY, poll.secret(100, 200)));
+        poll.open(Poll.rules(Poll.listed("a", "b", "c"), QuorumKind.PLURALITY, poll.secret(100, 200)));
         poll.commit("a=soup b=stew c=soup");
         poll.then(100).reveal("a=soup b=stew");
         Electorate groups = new Electorate.Grouped(List.of(List.of("a"), List.of("b")), 1, 1);

@@ -94,7 +94,7 @@ record TopicModel(
             if (isDecidedBy(soFar)) {
                 return Status.DECIDED;
             }
-            if (rules.quorum() != QuorumKind.MAJORITY && !canStillBeDecided(soFar)) {
+            if (rules.quorum() != QuorumKind.PLURALITY && !canStillBeDecided(soFar)) {
                 return Status.NO_CONSENSUS;
             }
         }
@@ -112,7 +112,7 @@ record TopicModel(
                 return Status.DECIDED;
             }
             boolean hopeless = allRevealed || !canStillBeDecided(counted());
-            return hopeless && rules.quorum() == QuorumKind.SUPERMAJORITY ? Status.NO_CONSENSUS : Status.EXPIRED;
+            return hopeless && rules.quorum() != QuorumKind.PLURALITY ? Status.NO_CONSENSUS : Status.EXPIRED;
         }
         return now.millis() < deadlines.commits().millis() ? Status.COMMITTING : Status.REVEALING;
     }
@@ -122,13 +122,13 @@ record TopicModel(
     }
 
     private boolean isDecidedBy(List<Act> votes) {
-        if (rules.quorum() == QuorumKind.MAJORITY) {
+        if (rules.quorum() == QuorumKind.PLURALITY) {
             return 2 * votes.size() > rules.electorate().size();
         }
         if (rules.electorate() instanceof Electorate.Grouped grouped) {
             return votes.stream().anyMatch(act -> groupsFor(grouped, act.value(), votes, false) >= grouped.required());
         }
-        return votes.stream().anyMatch(act -> isTwoThirds(weightOf(act.value().orElseThrow(), votes)));
+        return votes.stream().anyMatch(act -> isEnough(weightOf(act.value().orElseThrow(), votes)));
     }
 
     /** Whether some value would win with all remaining votes. */
@@ -139,9 +139,9 @@ record TopicModel(
         }
         BigInteger cast = votes.stream().map(this::weightOf).reduce(BigInteger.ZERO, BigInteger::add);
         BigInteger left = total().subtract(cast);
-        return isTwoThirds(left)
+        return isEnough(left)
                 || votes.stream()
-                        .anyMatch(act -> isTwoThirds(
+                        .anyMatch(act -> isEnough(
                                 weightOf(act.value().orElseThrow(), votes).add(left)));
     }
 
@@ -159,7 +159,8 @@ record TopicModel(
                 .count();
     }
 
-    private boolean isTwoThirds(BigInteger weight) {
+    private boolean isEnough(BigInteger weight) {
+if (rules.quorum() == QuorumKind.MAJORITY) { return weight.multiply(BigInteger.TWO).compareTo(total()) > 0; }
         return weight.multiply(BigInteger.valueOf(3)).compareTo(total().multiply(BigInteger.TWO)) >= 0;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.ledger;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
@@ -45,7 +46,7 @@ class WeightingTest {
 
     private static LedgerTestChain chain(long alice, long bob, long granted) {
         LedgerTerms limits = new LedgerTerms(
-                2_000, 1_000, 1_000, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, granted)));
+                2_000, 1_000, 1_000, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, granted), new LedgerTerms.Weight(BEN, 1)));
         LedgerTestChain chain = new LedgerTestChain(limits, alice, bob, 1);
         chain.succeed(ALICE, new RegisterInstance("alice"));
         chain.succeed(BOB, new RegisterInstance("bob"));
@@ -64,10 +65,10 @@ class WeightingTest {
     }
 
     @Test
-    void theWeightIsTheStakeOrTheWeightFromGenesisOrOne() {
+    void theWeightIsTheStakeOrTheWeightFromGenesis() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         assertThat(view(chain).electors())
                 .containsExactly(
@@ -79,25 +80,24 @@ class WeightingTest {
     }
 
     @Test
-    void onlyAValidatorHasAnEffectiveWeight() {
+    void aGrantOfGenesisAlsoStandsInForAnEffectiveWeight() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
                 BEN,
-                new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice", "bob", "anna", "ben")));
+                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "alice", "bob", "anna", "ben")));
 
         assertThat(view(chain).electors())
                 .containsExactly(
                         new Elector("alice", 30),
-                        new Elector("anna", 0),
-                        new Elector("ben", 0),
+                        new Elector("anna", 7), new Elector("ben", 1),
                         new Elector("bob", 20));
     }
 
     @Test
-    void theValueWithTheMostWeightWinsAMajority() {
+    void theValueWithTheMostWeightWinsAPlurality() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         vote(chain, BEN, "ben", "x");
         vote(chain, ANNA, "anna", "x");
@@ -141,7 +141,7 @@ class WeightingTest {
     void tiesGoToTheValueThatReachedTheWeightFirst() {
         LedgerTestChain chain = chain(5, 2, 3);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         vote(chain, ANNA, "anna", "y");
         vote(chain, ALICE, "alice", "x");
@@ -151,23 +151,38 @@ class WeightingTest {
     }
 
     @Test
-    void votesWithoutWeightCountTowardsAMajority() {
-        LedgerTestChain chain = chain(5, 2, 3);
-        chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "alice", "anna", "ben")));
+    void aMajorityCountsWeightNotInstances() {
+        LedgerTestChain chain = chain(28, 20, 7);
+        chain.succeed(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
-        vote(chain, ANNA, "anna", "y");
+        assertThat(vote(chain, ALICE, "alice", "x")).as("28 of 56 is only half").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, BOB, "bob", "y")).isEqualTo(Status.OPEN);
+        assertThat(vote(chain, ANNA, "anna", "y")).as("three of four have voted").isEqualTo(Status.OPEN);
         assertThat(vote(chain, BEN, "ben", "x")).isEqualTo(Status.DECIDED);
-        assertThat(view(chain).result()).as("both weigh nothing: the first").contains("y");
+        assertThat(view(chain).result()).contains("x");
     }
 
-    @Test
-    void anElectorateWithoutWeightIsRefused() {
-        assertThat(chain(5, 2, 3)
-                        .fail(
-                                BEN,
-                                new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "anna", "ben"))))
+    @ParameterizedTest
+    @EnumSource(names = {"STAKE", "EFFECTIVE"})
+    void aListWithAnElectorWithoutWeightIsRefused(Weighting weighting) {
+        LedgerTestChain chain = chain(5, 2, 3);
+        chain.succeed(LedgerTestChain.key("nobody"), new RegisterInstance("nobody"));
+
+        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "nobody"))))
                 .isEqualTo(FailureCode.NO_WEIGHT);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STAKE", "EFFECTIVE"})
+    void aListThatCountsAStakeOrAGrantTwiceIsRefused(Weighting weighting) {
+        LedgerTestChain chain = chain(5, 2, 3);
+        chain.succeed(ALICE, new RegisterInstance("twin"));
+        chain.succeed(ANNA, new RegisterInstance("double"));
+
+        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "bob", "twin"))))
+                .isEqualTo(FailureCode.SHARED_WEIGHT);
+        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "anna", "bob", "double"))))
+                .isEqualTo(FailureCode.SHARED_WEIGHT);
     }
 
     // ---- when weights are read
@@ -178,19 +193,17 @@ class WeightingTest {
         for (String name : List.of("a", "b", "c", "d")) {
             chain.succeed(name, new RegisterInstance("i" + name));
         }
-        chain.succeed("a", new OpenDecision("before", rules(QuorumKind.MAJORITY, Weighting.STAKE, "ia", "id")));
-        chain.succeed("a", new OpenDecision("ready", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia", "id")));
+        chain.succeed("a", new OpenDecision("before", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
+        chain.succeed("a", new OpenDecision("ready", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
 
         chain.accuse(chain.equivocation("d", new Epoch(1), 7));
-        chain.succeed("a", new OpenDecision("after", rules(QuorumKind.MAJORITY, Weighting.STAKE, "ia", "id")));
-        chain.succeed("a", new OpenDecision("jailed", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia", "id")));
+        chain.succeed("a", new OpenDecision("after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
+        String jailed = chain.fail("a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
 
         assertThat(weights(chain, "before")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "ready")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "after")).as("a twentieth was slashed").containsExactly(1_000L, 950L);
-        assertThat(weights(chain, "jailed"))
-                .as("a jailed validator has no weight")
-                .containsExactly(1_000L, 0L);
+        assertThat(jailed).as("a jailed validator has no weight").isEqualTo("NO_WEIGHT");
     }
 
     @Test
@@ -202,7 +215,7 @@ class WeightingTest {
             chain.blocksBy("a", 20);
             chain.endEpoch();
         }
-        chain.succeed("a", new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia", "ib")));
+        chain.succeed("a", new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "ib")));
 
         assertThat(chain.accountOf("b").score().reputation())
                 .as("b made no blocks")
@@ -222,13 +235,13 @@ class WeightingTest {
         chain.succeed("a", new OpenDecision("stake", rules(QuorumKind.MAJORITY, Weighting.STAKE, "ia")));
         chain.succeed("a", new OpenDecision("now", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia")));
         chain.succeed("a", StakingChain.rotation("a", StakingChain.votes("a"), StakingChain.votes("a2")));
-        chain.succeed("a", new OpenDecision("rotating", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia")));
+        chain.succeed("a", new OpenDecision("rotating", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia")));
 
         assertThat(weights(chain, "stake")).containsExactly(1_500L);
         assertThat(weights(chain, "now")).containsExactly(1_000L);
         assertThat(weights(chain, "rotating")).containsExactly(1_000L);
         chain.endEpoch();
-        chain.succeed("a", new OpenDecision("later", rules(QuorumKind.MAJORITY, Weighting.EFFECTIVE, "ia")));
+        chain.succeed("a", new OpenDecision("later", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia")));
         long weight = chain.set(chain.epoch())
                 .get(chain.set(chain.epoch())
                         .indexOf(StakingChain.votes("a2").publicKey())
@@ -249,38 +262,17 @@ class WeightingTest {
     @Test
     void theLargestAndTheSmallestWeightsAddUpExactly() {
         long huge = VotingPower.LIMIT - 3;
-        LedgerTestChain chain = chain(huge, 2, (1L << 60));
+        LedgerTestChain chain = chain(huge, 2, (1L << 60) - 1);
         chain.succeed(
                 BEN,
                 new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
-        long total = huge + 2 + (1L << 60) + 1;
+        long total = huge + 2 + (1L << 60);
         assertThat(view(chain).rules().electors().weight()).isEqualTo(total);
 
-        assertThat(vote(chain, ALICE, "alice", "x")).as("2^61 - 3 of 3 * 2^60").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, ALICE, "alice", "x")).as("2^61 - 3 of 3 * 2^60 - 1").isEqualTo(Status.OPEN);
         assertThat(vote(chain, BEN, "ben", "y")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, BOB, "bob", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
+assertThat(vote(chain, BOB, "bob", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
         assertThat(vote(chain, ANNA, "anna", "y")).isEqualTo(Status.NO_CONSENSUS);
-    }
-
-    @Test
-    void aTotalWeightAboveTheLimitIsRefused() {
-        LedgerTestChain chain = chain(1L << 60, 1, 1);
-        List<String> ids = List.of("a1", "a2", "a3", "a4");
-        ids.forEach(id -> chain.succeed(ALICE, new RegisterInstance(id)));
-        chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.SUPERMAJORITY, Weighting.STAKE, "a1", "a2", "a3", "a4")));
-        assertThat(view(chain).rules().electors().weight()).isEqualTo(Rules.MAX_WEIGHT);
-        assertThat(view(chain).rules().required()).isEqualTo(Rules.MAX_WEIGHT - Rules.MAX_WEIGHT / 3);
-        for (String id : List.of("a1", "a2")) {
-            assertThat(vote(chain, ALICE, id, "x")).isEqualTo(Status.OPEN);
-        }
-        assertThat(vote(chain, ALICE, "a3", "x")).isEqualTo(Status.DECIDED);
-
-        assertThat(chain.fail(
-                        BEN,
-                        new OpenDecision(
-                                "u", rules(QuorumKind.MAJORITY, Weighting.STAKE, "a1", "a2", "a3", "a4", "ben"))))
-                .isEqualTo(FailureCode.WEIGHT_LIMIT);
     }
 
     @Test
@@ -301,10 +293,10 @@ class WeightingTest {
                                 "t",
                                 new DecisionRules(
                                         new Electorate.Listed(ids),
-                                        QuorumKind.MAJORITY,
+                                        QuorumKind.PLURALITY,
                                         Weighting.STAKE,
                                         BallotRule.withoutDeadline()))))
-                .isEqualTo(FailureCode.WEIGHT_LIMIT);
+                .isEqualTo(FailureCode.SHARED_WEIGHT);
     }
 
     @ParameterizedTest

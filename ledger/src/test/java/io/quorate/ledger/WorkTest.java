@@ -116,7 +116,7 @@ class WorkTest {
                         "t",
                         new DecisionRules(
                                 new Electorate.Open(3),
-                                QuorumKind.MAJORITY,
+                                QuorumKind.PLURALITY,
                                 Weighting.EQUAL,
                                 new BallotRule.Secret(commits, new BlockTime(Long.MAX_VALUE)))));
         Bytes nonce = Bytes.of(new byte[32]);

@@ -133,10 +133,10 @@ final class DecisionText {
             return "groups: " + required + " of " + rules.groups().orElseThrow() + ", each with "
                     + rules.perGroup().orElse(0) + " or more votes for the same value";
         }
-        String kind = rules.quorum().equals("supermajority")
-                ? "supermajority: weight " + required + " of " + rules.totalWeight() + " for one value"
-                : "majority: " + required + " of " + rules.totalInstances() + " instances must vote";
-        return kind + "; weights: " + rules.weighting();
+        String kind = rules.quorum().equals("plurality")
+                ? "plurality: the leading value once " + required + " of " + rules.totalInstances() + " instances have voted"
+                : rules.quorum() + ": weight " + required + " of " + rules.totalWeight() + " for one value";
+return kind + "; weights: " + rules.weighting();
     }
 
     private static String ballot(RulesJson rules) {

@@ -1,5 +1,6 @@
 package io.quorate.ledger.ballots;
 
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.Height;
@@ -9,12 +10,13 @@ import java.util.Optional;
 /**
  * A vote in a secret ballot: the commitment, and the reveal once there is one.
  *
+ * @param key the address of the key that made the commitment
  * @param weight the weight of the vote
  * @param height the block with the commitment
  * @param transaction the transaction with the commitment
  */
 public record SealedBallot(
-        String instance,
+        String instance, PublicKey key,
         long weight,
         Hash commitment,
         Height height,
@@ -32,7 +34,7 @@ public record SealedBallot(
     /** Reads a stored ballot, which must have a commitment. */
     public static SealedBallot of(QuorumProto.Ballot stored) {
         return new SealedBallot(
-                stored.getInstance(),
+                stored.getInstance(), PublicKey.of(stored.getKey().toByteArray()),
                 stored.getWeight(),
                 Hash.of(stored.getCommitment().toByteArray()),
                 Origins.height(stored.getCommitted()),

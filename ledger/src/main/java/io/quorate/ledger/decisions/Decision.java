@@ -38,7 +38,7 @@ public record Decision(
         REVEALING,
         /** The decision has a final result. */
         DECIDED,
-        /** No value can reach a supermajority any more. */
+        /** No value can reach the threshold any more. */
         NO_CONSENSUS,
         /** The deadline passed before there was a result. */
         EXPIRED;
@@ -125,16 +125,16 @@ public record Decision(
             return Status.DECIDED;
         }
         return switch (rules.quorum()) {
-            case MAJORITY -> Status.EXPIRED; // too few instances committed
-            case SUPERMAJORITY, GROUPS -> Status.NO_CONSENSUS;
+            case PLURALITY -> Status.EXPIRED; // too few instances committed
+            case MAJORITY, SUPERMAJORITY, GROUPS -> Status.NO_CONSENSUS;
         };
     }
 
     private boolean hasQuorum() {
         return switch (rules.quorum()) {
             // ledger.md, Decisions: as soon as the quorum (counted in instances) has voted
-            case MAJORITY -> count.votes() >= rules.required();
-            case SUPERMAJORITY, GROUPS -> leadingWeight() >= rules.required();
+            case PLURALITY -> count.votes() >= rules.required();
+            case MAJORITY, SUPERMAJORITY, GROUPS -> leadingWeight() >= rules.required();
         };
     }
 
@@ -143,8 +143,8 @@ public record Decision(
         long outstanding = Math.subtractExact(rules.electors().weight(), count.weight());
         return switch (rules.quorum()) {
             // Of groups the record does not tell: see DecisionWriter.settled.
-            case MAJORITY, GROUPS -> true;
-            case SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
+            case PLURALITY, GROUPS -> true;
+ case MAJORITY, SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
         };
     }
 

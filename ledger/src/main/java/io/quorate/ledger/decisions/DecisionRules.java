@@ -35,7 +35,7 @@ public record DecisionRules(Electorate electorate, QuorumKind quorum, Weighting 
      */
     public static DecisionRules ofFirst(int total) {
         return new DecisionRules(
-                new Electorate.Open(total), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline());
+                new Electorate.Open(total), QuorumKind.PLURALITY, Weighting.EQUAL, BallotRule.withoutDeadline());
     }
 
     /** The call that opens a decision with these rules. */

@@ -4,7 +4,9 @@ import io.quorate.ledger.proto.QuorumProto;
 
 /** The condition for a result. */
 public enum QuorumKind {
-    /** More than half of the instances have voted: the value with the most weight wins. */
+    /** More than half of the instances have voted: the value with the most weight wins, however little that is. */
+    PLURALITY,
+    /** One value has more than half of the electorate's weight: it wins. */
     MAJORITY,
     /** One value has two thirds of the electorate's weight: it wins. */
     SUPERMAJORITY,

@@ -91,13 +91,14 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
     }
 
     /**
-     * The threshold for a result: for a majority, the number of instances that have to vote; for a supermajority, the
-     * weight that one value needs; for groups, the number of groups that one value needs.
+     * The threshold for a result: for a plurality, the number of instances that have to vote; for a majority or
+     * supermajority, the weight that one value needs; for groups, the number of groups that one value needs.
      */
     public long required() {
         // ledger.md, Decisions
         return switch (quorum) {
-            case MAJORITY -> electors.size() / 2 + 1;
+            case PLURALITY -> electors.size() / 2 + 1;
+case MAJORITY -> electors.weight() / 2 + 1;
             // The smallest w with 3w >= 2W, computed without a product that could overflow.
             case SUPERMAJORITY -> electors.weight() - electors.weight() / 3;
             case GROUPS -> electors.groups().orElseThrow().required();
@@ -121,14 +122,18 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
         return ballot instanceof BallotRule.Secret;
     }
 
+    /** Whether the electors, with their groups and thresholds if there are any, are exactly these. */
+    public boolean hasElectorate(Electorate asked) {
+        return asked instanceof Electorate.Open open
+                ? !isListed() && electors.size() == open.total()
+                : electors.list().filter(hashOf(asked)::equals).isPresent()
+                        && electors.groups().equals(Groups.of(asked));
+    }
+
     /** Whether a decision opened with the given rules would have the same rules, apart from the weights. */
     public boolean agreesWith(DecisionRules asked) {
-        boolean sameElectors = asked.electorate() instanceof Electorate.Open open
-                ? !isListed() && electors.size() == open.total()
-                : electors.list().filter(hashOf(asked.electorate())::equals).isPresent()
-                        && electors.groups().equals(Groups.of(asked.electorate()));
-        return sameElectors
-                && quorum == asked.quorum()
+        return hasElectorate(asked.electorate())
+&& quorum == asked.quorum()
                 && weighting == asked.weighting()
                 && ballot.equals(asked.ballot());
     }

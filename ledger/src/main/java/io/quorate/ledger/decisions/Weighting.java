@@ -6,9 +6,9 @@ import io.quorate.ledger.proto.QuorumProto;
 public enum Weighting {
     /** Each vote weighs 1. */
     EQUAL,
-    /** The instance's weight: the stake of its key's account, or what genesis grants the key, or 1. */
+    /** The stake of the elector's member; without one, what genesis grants the elector's key. */
     STAKE,
-    /** The effective weight of the validator whose account registered the instance; 0 if there is none. */
+    /** Like {@link #STAKE}, with the effective weight of the member's validator in place of its stake. */
     EFFECTIVE;
 
     QuorumProto.Weighting toProto() {

@@ -34,16 +34,11 @@ final class OpeningRules {
         List<Instance> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
                 .toList();
-        List<Elector> electors = listed.stream()
-                .map(instance -> new Elector(
-                        instance.id(),
-                        VotingWeights.of(context, rules.weighting(), instance.key()),
-                        rules.electorate().groupOf(instance.id())))
-                .toList();
         Decisions.find(context, operation.decision()).ifPresent(known -> {
             throw taken(context, operation, known);
         });
-        check(context, rules, electors);
+        checkDeadline(context, rules);
+List<Elector> electors = VotingWeights.electors(context, rules, listed);
         Quotas.charge(context, 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
         Decision decision = open(context, operation.decision(), rules, electors);
         new DecisionWriter(context).save(decision);
@@ -62,25 +57,16 @@ final class OpeningRules {
                 : QuorumFailures.ALREADY_OPENED.reject();
     }
 
-    private static void check(CallContext context, DecisionRules rules, List<Elector> electors) {
+    private static void checkDeadline(CallContext context, DecisionRules rules) {
         Optional<BlockTime> deadline = rules.ballot() instanceof BallotRule.Secret secret
                 ? Optional.of(secret.commits())
                 : rules.ballot().end();
         if (deadline.filter(time -> !time.isAfter(context.time())).isPresent()) {
             throw QuorumFailures.DEADLINE_PASSED.reject();
         }
-        BigInteger weight = electors.stream()
-                .map(elector -> BigInteger.valueOf(elector.weight()))
-                .reduce(BigInteger.ZERO, BigInteger::add);
-        if (!electors.isEmpty() && weight.signum() == 0) {
-            throw QuorumFailures.NO_WEIGHT.reject();
         }
-        if (weight.compareTo(BigInteger.valueOf(Rules.MAX_WEIGHT)) > 0) {
-            throw QuorumFailures.WEIGHT_LIMIT.reject();
-        }
-    }
 
-    static Decision open(CallContext context, String topic, DecisionRules rules) {
+static Decision open(CallContext context, String topic, DecisionRules rules) {
         return open(context, topic, rules, List.of());
     }
 

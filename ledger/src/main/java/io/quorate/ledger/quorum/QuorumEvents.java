@@ -24,7 +24,7 @@ public final class QuorumEvents {
 
     /**
      * Event: a decision has a result. Fields: {@code decision}, {@code value}, {@code voteCount}, {@code quorum}
-     * (votes, or the weight of a supermajority) and {@code status}.
+     * (votes, weight or groups, by the rule) and {@code status}.
      */
     public static final String DECISION_MADE = "quorum.decision.made";
 

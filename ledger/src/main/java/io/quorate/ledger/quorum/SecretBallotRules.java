@@ -50,7 +50,7 @@ final class SecretBallotRules {
         Quotas.charge(context, 0, 0, Charges.ofCommitment(commit.instanceId()));
         DecisionWriter writer = new DecisionWriter(context);
         Elector elector = VoteRules.elector(context, decision, commit.instanceId());
-        Decision after = writer.commit(decision, elector, commit.commitment(), Origins.of(context));
+        Decision after = writer.commit(decision, elector, context.sender(), commit.commitment(), Origins.of(context));
         writer.save(after);
         int ballots = after.count().ballots();
         QuorumEvents.emit(context, QuorumEvents.BALLOT_COMMITTED, after, "instanceId", commit.instanceId());

@@ -1,5 +1,11 @@
 package io.quorate.ledger.quorum;
 
+import java.util.TreeMap;
+import java.util.Map;
+import io.quorate.ledger.decisions.Rules;
+import io.quorate.ledger.decisions.Elector;
+import io.quorate.ledger.decisions.Instance;
+import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
@@ -40,19 +46,48 @@ final class VotingWeights {
         }
     }
 
-    /** The weight of an instance that the account registered. */
-    static long of(CallContext context, Weighting weighting, PublicKey account) {
-        return switch (weighting) {
-            case EQUAL -> 1;
-            // ledger.md, Transactions: 1, unless genesis grants the key more or the key is a validator's account
-            case STAKE -> context.stake(account).orElseGet(() -> granted(context, account));
-            case EFFECTIVE -> context.effectiveWeight(account);
-        };
+    /**
+     * The listed instances with their weights. No stake and no grant counts twice, so their sum is within {@link
+     * Rules#MAX_WEIGHT}.
+     */
+    static List<Elector> electors(CallContext context, DecisionRules rules, List<Instance> listed) {
+        List<Share> shares = listed.stream().map(instance -> share(context, rules.weighting(), instance)).toList();
+        if (rules.weighting() != Weighting.EQUAL) {
+            check(shares);
+        }
+        return shares.stream()
+                .map(share -> new Elector(share.instance(), share.weight(), rules.electorate().groupOf(share.instance())))
+                .toList();
     }
 
-    private static long granted(StateReader state, PublicKey account) {
-        return state.get(QuorumTables.WEIGHTS, account.toHex())
-                .map(QuorumProto.Weight::getWeight)
-                .orElse(1L);
+    /** @param holder the account whose stake, or the key whose grant, gives the weight */
+    private record Share(String instance, PublicKey holder, long weight) {}
+
+    // ledger.md, Weights
+    private static Share share(CallContext context, Weighting weighting, Instance instance) {
+        if (weighting == Weighting.EQUAL) {
+            return new Share(instance.id(), instance.key(), 1);
+        }
+        PublicKey account = instance.key();
+        long stake = context.stake(account).orElse(0);
+        if (stake == 0) {
+            return new Share(instance.id(), instance.key(), context.getOrDefault(QuorumTables.WEIGHTS, instance.key().toHex()).getWeight());
+        }
+        return new Share(instance.id(), account, weighting == Weighting.STAKE ? stake : context.effectiveWeight(account));
+    }
+
+    private static void check(List<Share> shares) {
+        for (Share share : shares) {
+            if (share.weight() == 0) {
+                throw QuorumFailures.NO_WEIGHT.reject(share.instance());
+            }
+        }
+        Map<String, String> counted = new TreeMap<>();
+        for (Share share : shares) {
+            String earlier = counted.put(share.holder().toHex(), share.instance());
+            if (earlier != null) {
+                throw QuorumFailures.SHARED_WEIGHT.reject(earlier, share.instance());
+            }
+        }
     }
 }

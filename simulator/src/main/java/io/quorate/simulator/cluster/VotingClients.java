@@ -98,8 +98,9 @@ final class VotingClients {
             case 1 -> new BallotRule.Open(Optional.of(first));
             default -> new BallotRule.Secret(first, new BlockTime(first.millis() + random.between(50L, 3_000L)));
         };
-        return new DecisionRules(
-                electorate, random.happens(0.5) ? QuorumKind.MAJORITY : QuorumKind.SUPERMAJORITY, weighting, ballot);
+        QuorumKind simple = listed ? QuorumKind.MAJORITY : QuorumKind.PLURALITY;
+return new DecisionRules(
+                electorate, random.happens(0.5) ? simple : QuorumKind.SUPERMAJORITY, weighting, ballot);
     }
 
     private String value() {

@@ -68,7 +68,7 @@ final class DecisionMethods {
 
             @Doc("the quorum rule")
             @Values(
-                    oneOf = {"majority", "supermajority", "groups"},
+                    oneOf = {"plurality", "majority", "supermajority", "groups"},
                     fallback = "majority")
             String quorum,
 

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks;
 
-import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.chain.Chain;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.hash.Sha256;
@@ -22,6 +21,7 @@ import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
+import io.quorate.protocol.types.ModuleSpec;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
@@ -66,10 +66,10 @@ final class LedgerState {
      * @param outsiders number of accounts with the same stake outside the validator set
      */
     LedgerState(int validators, int outsiders) {
-this(validators, outsiders, Ledger.SPECS);
-}
+        this(validators, outsiders, Ledger.SPECS);
+    }
 
-LedgerState(int validators, int outsiders, List<ModuleSpec> modules) {
+    LedgerState(int validators, int outsiders, List<ModuleSpec> modules) {
         this.genesis = new Genesis(
                         new ChainId(Sha256.hash(bytes("benchmark"))),
                         "benchmark",

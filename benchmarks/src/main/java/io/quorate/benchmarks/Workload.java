@@ -1,7 +1,5 @@
 package io.quorate.benchmarks;
 
-import io.quorate.ledger.values.KvModule;
-import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Sha256;
@@ -11,8 +9,10 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
 import io.quorate.ledger.decisions.Weighting;
+import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.quorum.QuorumModule;
 import io.quorate.ledger.quorum.QuorumOperation;
+import io.quorate.ledger.values.KvModule;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.types.BlockTime;
@@ -51,15 +51,21 @@ public enum Workload {
     },
     /** Casts votes that are weighted by grants of genesis, on decisions whose electorate lists a thousand instances. */
     CAST_WEIGHTED_VOTE {
-@Override
-LedgerState genesis() {
-    QuorumProto.Settings.Builder settings = QuorumModule.SCHEMA.settings().toBuilder();
-    for (int number = 0; number < INSTANCES; number++) {
-        settings.addWeightsBuilder().setAccount(LedgerState.key(instance(number)).toHex()).setWeight(1);
-    }
-    return new LedgerState(FEW_VALIDATORS, BLOCK, List.of(QuorumModule.SCHEMA.spec(settings.build()), KvModule.SCHEMA.spec(KvModule.SCHEMA.settings())));
-}
-
+        @Override
+        LedgerState genesis() {
+            QuorumProto.Settings.Builder settings = QuorumModule.SCHEMA.settings().toBuilder();
+            for (int number = 0; number < INSTANCES; number++) {
+                settings.addWeightsBuilder()
+                        .setAccount(LedgerState.key(instance(number)).toHex())
+                        .setWeight(1);
+            }
+            return new LedgerState(
+                    FEW_VALIDATORS,
+                    BLOCK,
+                    List.of(
+                            QuorumModule.SCHEMA.spec(settings.build()),
+                            KvModule.SCHEMA.spec(KvModule.SCHEMA.settings())));
+        }
 
         @Override
         void prepare(LedgerState state) {

@@ -151,11 +151,10 @@ class LedgerTableTest {
             String validator = instanceOf(account(ALICE));
 
             ledger().fails("NO_WEIGHT", ledger().newAccount(), List.of(open(topic, Weighting.STAKE, one, seven)));
-ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, seven, heavy, validator));
+            ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, seven, heavy, validator));
 
             assertThat(weights(topic))
-                    .containsExactlyInAnyOrderEntriesOf(
-                            Map.of(seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
+                    .containsExactlyInAnyOrderEntriesOf(Map.of(seven, 7L, heavy, HEAVY_WEIGHT, validator, 100L));
         }
 
         @Test
@@ -548,20 +547,16 @@ ledger().succeed(ledger().newAccount(), open(topic, Weighting.STAKE, seven, heav
 
             alice().result(
                             "system.quorum.open",
-                            with(
-                                    "decision",
-                                    topic,
-                                    "weighting",
-                                    "stake",
-                                    "instances",
-                                    List.of(heavy, seven)));
+                            with("decision", topic, "weighting", "stake", "instances", List.of(heavy, seven)));
             ledger().succeed(SEVEN, vote(seven, topic, "light"));
-Result decided = ledger().succeed(HEAVY, vote(heavy, topic, "heavy"));
+            Result decided = ledger().succeed(HEAVY, vote(heavy, topic, "heavy"));
 
-assertThat(decided).isEqualTo(new QuorumResult.Voted(topic, 2, (HEAVY_WEIGHT + 7) / 2 + 1, Status.DECIDED, Optional.of("heavy")));
-}
+            assertThat(decided)
+                    .isEqualTo(new QuorumResult.Voted(
+                            topic, 2, (HEAVY_WEIGHT + 7) / 2 + 1, Status.DECIDED, Optional.of("heavy")));
+        }
 
-@Test
+        @Test
         void weightingEffective() throws Exception {
             String validators = instanceOf(account(BOB));
             String granted = instanceOf(SEVEN);

@@ -184,11 +184,12 @@ final class LedgerModel {
             if (weights.containsValue(BigInteger.ZERO)) {
                 codes.add(FailureCode.NO_WEIGHT);
             }
-            if (rules.weighting() != Weighting.EQUAL && weights.keySet().stream().map(instances::get).distinct().count() < weights.size()) {
+            if (rules.weighting() != Weighting.EQUAL
+                    && weights.keySet().stream().map(instances::get).distinct().count() < weights.size()) {
                 codes.add(FailureCode.SHARED_WEIGHT);
             }
         }
-Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
+        Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
             codes.add(FailureCode.ALREADY_OPENED);
             if (!topic.rules().equals(rules)) {
                 codes.add(FailureCode.RULES_MISMATCH);
@@ -213,7 +214,8 @@ Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
         return BigInteger.valueOf(
                 switch (weighting) {
                     case EQUAL -> 1;
-                    case STAKE, EFFECTIVE -> stake.orElse(granted(key)); // all validators have full reputation and age 0
+                    case STAKE, EFFECTIVE ->
+                        stake.orElse(granted(key)); // all validators have full reputation and age 0
                 });
     }
 
@@ -421,7 +423,8 @@ Optional.ofNullable(topics.get(open.decision())).ifPresent(topic -> {
         return limits.weights().stream()
                 .filter(weight -> weight.key().equals(key))
                 .mapToLong(LedgerTerms.Weight::weight)
-                .findFirst().orElse(0);
+                .findFirst()
+                .orElse(0);
     }
 
     /** The part of the bytes that counts against the quota of the key-value store. */

@@ -70,12 +70,25 @@ class LedgerTest {
     @Test
     void theFormatsOfDecisionsStayTheSame() {
         List<String> roots = new ArrayList<>();
-        LedgerTestChain chain = new LedgerTestChain(
-                new LedgerTerms(10, 10, 10, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, 5L), new LedgerTerms.Weight(BEN, 2L))));
+        LedgerTestChain chain = new LedgerTestChain(new LedgerTerms(
+                10,
+                10,
+                10,
+                1 << 20,
+                Duration.ZERO,
+                List.of(new LedgerTerms.Weight(ANNA, 5L), new LedgerTerms.Weight(BEN, 2L))));
         chain.succeed(ANNA, new RegisterInstance("a"), new RegisterInstance("b"));
-chain.succeed(BEN, new RegisterInstance("c"));
-chain.succeed(ANNA, new OpenDecision("weighted", new DecisionRules(new Electorate.Listed(List.of("a", "c")), QuorumKind.MAJORITY, Weighting.STAKE, BallotRule.withoutDeadline())));
-BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
+        chain.succeed(BEN, new RegisterInstance("c"));
+        chain.succeed(
+                ANNA,
+                new OpenDecision(
+                        "weighted",
+                        new DecisionRules(
+                                new Electorate.Listed(List.of("a", "c")),
+                                QuorumKind.MAJORITY,
+                                Weighting.STAKE,
+                                BallotRule.withoutDeadline())));
+        BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
         Electorate both = new Electorate.Listed(List.of("a", "b"));
         List<TransactionResult> results = new ArrayList<>(chain.block(
                 chain.transaction(
@@ -84,7 +97,8 @@ BlockTime commits = chain.time().plus(Duration.ofSeconds(10));
                                 "secret",
                                 new DecisionRules(
                                         both,
-                                        QuorumKind.SUPERMAJORITY, Weighting.EQUAL,
+                                        QuorumKind.SUPERMAJORITY,
+                                        Weighting.EQUAL,
                                         new BallotRule.Secret(commits, commits.plus(LedgerTestChain.MINUTE)))),
                         new CommitBallot(
                                 "a", "secret", Commitment.of(LedgerTestChain.CHAIN, "secret", "a", "x", NONCE)),

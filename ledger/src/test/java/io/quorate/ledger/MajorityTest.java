@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
 import static io.quorate.ledger.Poll.rules;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +36,8 @@ class MajorityTest {
 
     @Test
     void anOpeningThatNamesNoRuleIsByMajorityAndAFirstVoteByPlurality() {
-        QuorumProto.Open bare = QuorumProto.Open.newBuilder().setTotalInstances(3).build();
+        QuorumProto.Open bare =
+                QuorumProto.Open.newBuilder().setTotalInstances(3).build();
         Poll poll = Poll.of("a", "b");
 
         assertThat(DecisionRules.of(bare).quorum()).isEqualTo(QuorumKind.MAJORITY);

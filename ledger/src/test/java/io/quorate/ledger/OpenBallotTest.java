@@ -181,7 +181,8 @@ class OpenBallotTest {
         DecisionView view = view("lunch");
         assertThat(view.votes())
                 .containsExactly(
-                        new Ballot("a", first.sender(), "soup", 1, chain.height().plus(-1), first.id()),
+                        new Ballot(
+                                "a", first.sender(), "soup", 1, chain.height().plus(-1), first.id()),
                         new Ballot("b", second.sender(), "stew", 1, chain.height(), second.id()));
         assertThat(view.tally()).containsExactly(new Tally("soup", 1), new Tally("stew", 1));
         assertThat(view.opening().opener()).isEqualTo(ANNA);

@@ -221,7 +221,8 @@ class PrecedenceTest {
                 "new",
                 attempt -> new OpenDecision(
                         attempt.topic,
-                        new DecisionRules(attempt.electorate, QuorumKind.PLURALITY, attempt.weighting, attempt.ballot)));
+                        new DecisionRules(
+                                attempt.electorate, QuorumKind.PLURALITY, attempt.weighting, attempt.ballot)));
     }
 
     @TestFactory

@@ -143,7 +143,10 @@ final class RandomOperations {
         Electorate electorate = listed ? new Electorate.Listed(list()) : new Electorate.Open(1 + random.nextInt(6));
         Weighting weighting = listed ? anyOf(List.of(Weighting.values())) : Weighting.EQUAL;
         return new DecisionRules(
-                electorate, anyOf(List.of(QuorumKind.PLURALITY, QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)), weighting, ballot(time));
+                electorate,
+                anyOf(List.of(QuorumKind.PLURALITY, QuorumKind.MAJORITY, QuorumKind.SUPERMAJORITY)),
+                weighting,
+                ballot(time));
     }
 
     private DecisionRules groups(BlockTime time) {

@@ -71,7 +71,9 @@ class SecretBallotTest {
 
         DecisionView view = poll.view();
         assertThat(view.sealedBallots())
-                .containsExactly(new SealedBallot("a", BEN,
+                .containsExactly(new SealedBallot(
+                        "a",
+                        BEN,
                         1,
                         commitment("a", "soup"),
                         poll.chain.height().plus(-1),

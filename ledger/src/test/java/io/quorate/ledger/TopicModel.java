@@ -160,7 +160,9 @@ record TopicModel(
     }
 
     private boolean isEnough(BigInteger weight) {
-if (rules.quorum() == QuorumKind.MAJORITY) { return weight.multiply(BigInteger.TWO).compareTo(total()) > 0; }
+        if (rules.quorum() == QuorumKind.MAJORITY) {
+            return weight.multiply(BigInteger.TWO).compareTo(total()) > 0;
+        }
         return weight.multiply(BigInteger.valueOf(3)).compareTo(total().multiply(BigInteger.TWO)) >= 0;
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.ledger;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import static io.quorate.ledger.LedgerTestChain.ANNA;
 import static io.quorate.ledger.LedgerTestChain.BEN;
 import static io.quorate.ledger.Poll.listed;
@@ -17,7 +16,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Electorate;
 import io.quorate.ledger.decisions.QuorumKind;
-import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.ledger.quorum.QuorumOperation.CastVote;
 import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
@@ -33,6 +31,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ledger.md, Decisions: the weight of votes. */
@@ -46,7 +45,12 @@ class WeightingTest {
 
     private static LedgerTestChain chain(long alice, long bob, long granted) {
         LedgerTerms limits = new LedgerTerms(
-                2_000, 1_000, 1_000, 1 << 20, Duration.ZERO, List.of(new LedgerTerms.Weight(ANNA, granted), new LedgerTerms.Weight(BEN, 1)));
+                2_000,
+                1_000,
+                1_000,
+                1 << 20,
+                Duration.ZERO,
+                List.of(new LedgerTerms.Weight(ANNA, granted), new LedgerTerms.Weight(BEN, 1)));
         LedgerTestChain chain = new LedgerTestChain(limits, alice, bob, 1);
         chain.succeed(ALICE, new RegisterInstance("alice"));
         chain.succeed(BOB, new RegisterInstance("bob"));
@@ -68,7 +72,8 @@ class WeightingTest {
     void theWeightIsTheStakeOrTheWeightFromGenesis() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN,
+                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         assertThat(view(chain).electors())
                 .containsExactly(
@@ -89,7 +94,8 @@ class WeightingTest {
         assertThat(view(chain).electors())
                 .containsExactly(
                         new Elector("alice", 30),
-                        new Elector("anna", 7), new Elector("ben", 1),
+                        new Elector("anna", 7),
+                        new Elector("ben", 1),
                         new Elector("bob", 20));
     }
 
@@ -97,7 +103,8 @@ class WeightingTest {
     void theValueWithTheMostWeightWinsAPlurality() {
         LedgerTestChain chain = chain(30, 20, 7);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN,
+                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         vote(chain, BEN, "ben", "x");
         vote(chain, ANNA, "anna", "x");
@@ -141,7 +148,8 @@ class WeightingTest {
     void tiesGoToTheValueThatReachedTheWeightFirst() {
         LedgerTestChain chain = chain(5, 2, 3);
         chain.succeed(
-                BEN, new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+                BEN,
+                new OpenDecision("t", rules(QuorumKind.PLURALITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         vote(chain, ANNA, "anna", "y");
         vote(chain, ALICE, "alice", "x");
@@ -153,11 +161,14 @@ class WeightingTest {
     @Test
     void aMajorityCountsWeightNotInstances() {
         LedgerTestChain chain = chain(28, 20, 7);
-        chain.succeed(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
+        chain.succeed(
+                BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, Weighting.STAKE, "alice", "bob", "anna", "ben")));
 
         assertThat(vote(chain, ALICE, "alice", "x")).as("28 of 56 is only half").isEqualTo(Status.OPEN);
         assertThat(vote(chain, BOB, "bob", "y")).isEqualTo(Status.OPEN);
-        assertThat(vote(chain, ANNA, "anna", "y")).as("three of four have voted").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, ANNA, "anna", "y"))
+                .as("three of four have voted")
+                .isEqualTo(Status.OPEN);
         assertThat(vote(chain, BEN, "ben", "x")).isEqualTo(Status.DECIDED);
         assertThat(view(chain).result()).contains("x");
     }
@@ -179,9 +190,11 @@ class WeightingTest {
         chain.succeed(ALICE, new RegisterInstance("twin"));
         chain.succeed(ANNA, new RegisterInstance("double"));
 
-        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "bob", "twin"))))
+        assertThat(chain.fail(
+                        BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "alice", "bob", "twin"))))
                 .isEqualTo(FailureCode.SHARED_WEIGHT);
-        assertThat(chain.fail(BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "anna", "bob", "double"))))
+        assertThat(chain.fail(
+                        BEN, new OpenDecision("t", rules(QuorumKind.MAJORITY, weighting, "anna", "bob", "double"))))
                 .isEqualTo(FailureCode.SHARED_WEIGHT);
     }
 
@@ -198,7 +211,8 @@ class WeightingTest {
 
         chain.accuse(chain.equivocation("d", new Epoch(1), 7));
         chain.succeed("a", new OpenDecision("after", rules(QuorumKind.PLURALITY, Weighting.STAKE, "ia", "id")));
-        String jailed = chain.fail("a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
+        String jailed = chain.fail(
+                "a", new OpenDecision("jailed", rules(QuorumKind.PLURALITY, Weighting.EFFECTIVE, "ia", "id")));
 
         assertThat(weights(chain, "before")).containsExactly(1_000L, 1_000L);
         assertThat(weights(chain, "ready")).containsExactly(1_000L, 1_000L);
@@ -269,9 +283,11 @@ class WeightingTest {
         long total = huge + 2 + (1L << 60);
         assertThat(view(chain).rules().electors().weight()).isEqualTo(total);
 
-        assertThat(vote(chain, ALICE, "alice", "x")).as("2^61 - 3 of 3 * 2^60 - 1").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, ALICE, "alice", "x"))
+                .as("2^61 - 3 of 3 * 2^60 - 1")
+                .isEqualTo(Status.OPEN);
         assertThat(vote(chain, BEN, "ben", "y")).isEqualTo(Status.OPEN);
-assertThat(vote(chain, BOB, "bob", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
+        assertThat(vote(chain, BOB, "bob", "x")).as("2^61 - 1").isEqualTo(Status.OPEN);
         assertThat(vote(chain, ANNA, "anna", "y")).isEqualTo(Status.NO_CONSENSUS);
     }
 

@@ -136,7 +136,9 @@ public record DecisionJson(
             @Doc("the quorum rule") @Values(oneOf = {"plurality", "majority", "supermajority", "groups"})
             String quorum,
 
-            @Doc("for a plurality, the number of votes; for a majority or supermajority, the weight behind one value; for" + " groups, the number of groups that count for one value")
+            @Doc(
+                    "for a plurality, the number of votes; for a majority or supermajority, the weight behind one value; for"
+                            + " groups, the number of groups that count for one value")
             long required,
 
             @Doc("number of groups, if there are any") Optional<Integer> groups,
@@ -183,20 +185,24 @@ public record DecisionJson(
     /** A vote that counts. */
     public record VoteJson(
             @Doc("the instance that voted") String instanceId,
-@Doc("the key that cast the vote, or committed to it") PublicKey key,
+
+            @Doc("the key that cast the vote, or committed to it")
+            PublicKey key,
+
             @Doc("the value it voted for") String value,
             @Doc("weight of the vote") long weight,
             @Doc("the block that counted it") Height height,
             @Doc("the transaction that cast or revealed it") TransactionId txId) {
         public static VoteJson of(Ballot vote) {
-            return new VoteJson(vote.instance(), vote.key(), vote.value(), vote.weight(), vote.height(), vote.transaction());
+            return new VoteJson(
+                    vote.instance(), vote.key(), vote.value(), vote.weight(), vote.height(), vote.transaction());
         }
     }
 
     /** A commitment of a secret ballot. */
     public record CommitJson(
             @Doc("the instance that committed") String instanceId,
-@Doc("the key that committed") PublicKey key,
+            @Doc("the key that committed") PublicKey key,
             @Doc("weight of its vote") long weight,
             @Doc("its commitment") Hash commitment,
             @Doc("the block that contains it") Height height,
@@ -204,7 +210,8 @@ public record DecisionJson(
             @Doc("whether the vote has been revealed") boolean revealed) {
         public static CommitJson of(SealedBallot ballot) {
             return new CommitJson(
-                    ballot.instance(), ballot.key(),
+                    ballot.instance(),
+                    ballot.key(),
                     ballot.weight(),
                     ballot.commitment(),
                     ballot.height(),

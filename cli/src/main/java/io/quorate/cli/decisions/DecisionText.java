@@ -134,9 +134,10 @@ final class DecisionText {
                     + rules.perGroup().orElse(0) + " or more votes for the same value";
         }
         String kind = rules.quorum().equals("plurality")
-                ? "plurality: the leading value once " + required + " of " + rules.totalInstances() + " instances have voted"
+                ? "plurality: the leading value once " + required + " of " + rules.totalInstances()
+                        + " instances have voted"
                 : rules.quorum() + ": weight " + required + " of " + rules.totalWeight() + " for one value";
-return kind + "; weights: " + rules.weighting();
+        return kind + "; weights: " + rules.weighting();
     }
 
     private static String ballot(RulesJson rules) {

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "open",
         header = "Open a decision with custom rules.",
-        description = "%nWithout this command, the first vote opens a decision by plurality:" + " the leading value wins once two instances have voted. Deadlines are in block time: a"
+        description = "%nWithout this command, the first vote opens a decision by plurality:"
+                + " the leading value wins once two instances have voted. Deadlines are in block time: a"
                 + " timestamp such as 2030-01-01T12:00:00Z, or a duration from now such as 10m.%n",
         sortOptions = false,
         footer = {
@@ -77,7 +78,11 @@ public final class OpenCommand extends ClientCommand<Changed> {
             description = "Number of votes with which a group supports a value. Default: 1.")
     private Optional<Integer> perGroup = Optional.empty();
 
-    @Option(names = "--quorum", paramLabel = "majority|supermajority|plurality", description = "What one value needs: more than half of the weight (default), two thirds of it, or only the lead once more than half of the instances have voted.")
+    @Option(
+            names = "--quorum",
+            paramLabel = "majority|supermajority|plurality",
+            description =
+                    "What one value needs: more than half of the weight (default), two thirds of it, or only the lead once more than half of the instances have voted.")
     private Optional<String> quorum = Optional.empty();
 
     @Option(

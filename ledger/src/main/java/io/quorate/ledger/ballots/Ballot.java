@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param height the block that counted it
  * @param transaction the transaction that cast or revealed it
  */
-public record Ballot(String instance, PublicKey key, String value, long weight, Height height, TransactionId transaction) {
+public record Ballot(
+        String instance, PublicKey key, String value, long weight, Height height, TransactionId transaction) {
     /** The vote of a stored ballot; empty if it is not revealed yet. */
     public static Optional<Ballot> of(QuorumProto.Ballot stored) {
         QuorumProto.Origin counted = stored.getCounted();
         return stored.hasCounted()
                 ? Optional.of(new Ballot(
-                        stored.getInstance(), PublicKey.of(stored.getKey().toByteArray()),
+                        stored.getInstance(),
+                        PublicKey.of(stored.getKey().toByteArray()),
                         stored.getValue(),
                         stored.getWeight(),
                         Origins.height(counted),

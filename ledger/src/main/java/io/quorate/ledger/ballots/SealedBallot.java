@@ -1,7 +1,7 @@
 package io.quorate.ledger.ballots;
 
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.hash.Hash;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.TransactionId;
@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param transaction the transaction with the commitment
  */
 public record SealedBallot(
-        String instance, PublicKey key,
+        String instance,
+        PublicKey key,
         long weight,
         Hash commitment,
         Height height,
@@ -34,7 +35,8 @@ public record SealedBallot(
     /** Reads a stored ballot, which must have a commitment. */
     public static SealedBallot of(QuorumProto.Ballot stored) {
         return new SealedBallot(
-                stored.getInstance(), PublicKey.of(stored.getKey().toByteArray()),
+                stored.getInstance(),
+                PublicKey.of(stored.getKey().toByteArray()),
                 stored.getWeight(),
                 Hash.of(stored.getCommitment().toByteArray()),
                 Origins.height(stored.getCommitted()),

@@ -144,7 +144,7 @@ public record Decision(
         return switch (rules.quorum()) {
             // Of groups the record does not tell: see DecisionWriter.settled.
             case PLURALITY, GROUPS -> true;
- case MAJORITY, SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
+            case MAJORITY, SUPERMAJORITY -> Math.addExact(leadingWeight(), outstanding) >= rules.required();
         };
     }
 

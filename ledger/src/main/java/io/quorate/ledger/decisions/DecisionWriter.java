@@ -1,6 +1,5 @@
 package io.quorate.ledger.decisions;
 
-import io.quorate.crypto.signature.PublicKey;
 import static io.quorate.ledger.decisions.QuorumTables.BALLOTS;
 import static io.quorate.ledger.decisions.QuorumTables.DEADLINES;
 import static io.quorate.ledger.decisions.QuorumTables.DECISIONS;
@@ -15,6 +14,7 @@ import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Store;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.Count.Tally;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.protocol.types.BlockTime;
@@ -57,22 +57,29 @@ public record DecisionWriter(Store store) {
     }
 
     /** Counts the first vote of an elector in an open ballot. */
-    public Decision cast(Decision decision, Elector elector, PublicKey key, String value, QuorumProto.Origin origin) { long weight = decision.rules()
+    public Decision cast(Decision decision, Elector elector, PublicKey key, String value, QuorumProto.Origin origin) {
+        long weight = decision.rules()
                 .electors()
                 .groups()
                 .map(rule -> countInGroup(decision, elector, value, rule))
                 .orElse(elector.weight());
         Decision after = append(
                 decision,
-                elector, key, QuorumProto.Ballot.newBuilder().setValue(value).setCounted(origin));
+                elector,
+                key,
+                QuorumProto.Ballot.newBuilder().setValue(value).setCounted(origin));
         return tally(after, value, weight, decision.count().ballots());
     }
 
     /** Adds the first commitment of an elector to a secret ballot. */
-    public Decision commit(Decision decision, Elector elector, PublicKey key, Hash commitment, QuorumProto.Origin origin) {
+    public Decision commit(
+            Decision decision, Elector elector, PublicKey key, Hash commitment, QuorumProto.Origin origin) {
         return append(
                 decision,
-                elector, key, QuorumProto.Ballot.newBuilder().setCommitment(ByteString.copyFrom(commitment.toBytes()))
+                elector,
+                key,
+                QuorumProto.Ballot.newBuilder()
+                        .setCommitment(ByteString.copyFrom(commitment.toBytes()))
                         .setCommitted(origin));
     }
 
@@ -117,7 +124,8 @@ public record DecisionWriter(Store store) {
 
     private Decision append(Decision decision, Elector elector, PublicKey key, QuorumProto.Ballot.Builder ballot) {
         ballot.setInstance(elector.instance())
-                .setKey(ByteString.copyFrom(key.address().toBytes())).setNumber(decision.count().ballots())
+                .setKey(ByteString.copyFrom(key.address().toBytes()))
+                .setNumber(decision.count().ballots())
                 .setPreviousVoter(decision.lastVoter())
                 .setWeight(elector.weight());
         store.put(BALLOTS, Decisions.key(decision, elector.instance()), ballot.build());

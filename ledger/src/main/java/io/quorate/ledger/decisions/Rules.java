@@ -98,7 +98,7 @@ public record Rules(Electors electors, QuorumKind quorum, Weighting weighting, B
         // ledger.md, Decisions
         return switch (quorum) {
             case PLURALITY -> electors.size() / 2 + 1;
-case MAJORITY -> electors.weight() / 2 + 1;
+            case MAJORITY -> electors.weight() / 2 + 1;
             // The smallest w with 3w >= 2W, computed without a product that could overflow.
             case SUPERMAJORITY -> electors.weight() - electors.weight() / 3;
             case GROUPS -> electors.groups().orElseThrow().required();
@@ -133,7 +133,7 @@ case MAJORITY -> electors.weight() / 2 + 1;
     /** Whether a decision opened with the given rules would have the same rules, apart from the weights. */
     public boolean agreesWith(DecisionRules asked) {
         return hasElectorate(asked.electorate())
-&& quorum == asked.quorum()
+                && quorum == asked.quorum()
                 && weighting == asked.weighting()
                 && ballot.equals(asked.ballot());
     }

@@ -12,12 +12,10 @@ import io.quorate.ledger.decisions.Elector;
 import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.decisions.Opening;
 import io.quorate.ledger.decisions.QuorumTables;
-import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.proto.QuorumProto;
 import io.quorate.ledger.quorum.QuorumOperation.OpenDecision;
 import io.quorate.ledger.quorum.QuorumOperation.PruneDecision;
 import io.quorate.protocol.types.BlockTime;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +36,7 @@ final class OpeningRules {
             throw taken(context, operation, known);
         });
         checkDeadline(context, rules);
-List<Elector> electors = VotingWeights.electors(context, rules, listed);
+        List<Elector> electors = VotingWeights.electors(context, rules, listed);
         Quotas.charge(context, 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
         Decision decision = open(context, operation.decision(), rules, electors);
         new DecisionWriter(context).save(decision);
@@ -64,9 +62,9 @@ List<Elector> electors = VotingWeights.electors(context, rules, listed);
         if (deadline.filter(time -> !time.isAfter(context.time())).isPresent()) {
             throw QuorumFailures.DEADLINE_PASSED.reject();
         }
-        }
+    }
 
-static Decision open(CallContext context, String topic, DecisionRules rules) {
+    static Decision open(CallContext context, String topic, DecisionRules rules) {
         return open(context, topic, rules, List.of());
     }
 

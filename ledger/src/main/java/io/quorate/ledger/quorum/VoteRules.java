@@ -26,7 +26,12 @@ final class VoteRules {
         Decision decision = known.orElseGet(
                 () -> OpeningRules.open(context, vote.decision(), DecisionRules.ofFirst(totalOf(vote))));
         Decision counted = new DecisionWriter(context)
-                .cast(decision, elector(context, decision, vote.instanceId()), context.sender(), vote.value(), Origins.of(context));
+                .cast(
+                        decision,
+                        elector(context, decision, vote.instanceId()),
+                        context.sender(),
+                        vote.value(),
+                        Origins.of(context));
         return counted(context, counted, vote.instanceId(), vote.value(), known.isEmpty() && opensAndCloses(vote));
     }
 

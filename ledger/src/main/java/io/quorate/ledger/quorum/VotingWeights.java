@@ -1,19 +1,18 @@
 package io.quorate.ledger.quorum;
 
-import java.util.TreeMap;
-import java.util.Map;
-import io.quorate.ledger.decisions.Rules;
-import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Instance;
-import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.chain.module.CallContext;
-import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Store;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.decisions.DecisionRules;
+import io.quorate.ledger.decisions.Elector;
+import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.decisions.QuorumTables;
+import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Weighting;
 import io.quorate.ledger.proto.QuorumProto;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The weights of votes. See ledger.md, Decisions. */
 final class VotingWeights {
@@ -51,12 +50,15 @@ final class VotingWeights {
      * Rules#MAX_WEIGHT}.
      */
     static List<Elector> electors(CallContext context, DecisionRules rules, List<Instance> listed) {
-        List<Share> shares = listed.stream().map(instance -> share(context, rules.weighting(), instance)).toList();
+        List<Share> shares = listed.stream()
+                .map(instance -> share(context, rules.weighting(), instance))
+                .toList();
         if (rules.weighting() != Weighting.EQUAL) {
             check(shares);
         }
         return shares.stream()
-                .map(share -> new Elector(share.instance(), share.weight(), rules.electorate().groupOf(share.instance())))
+                .map(share -> new Elector(
+                        share.instance(), share.weight(), rules.electorate().groupOf(share.instance())))
                 .toList();
     }
 
@@ -71,9 +73,14 @@ final class VotingWeights {
         PublicKey account = instance.key();
         long stake = context.stake(account).orElse(0);
         if (stake == 0) {
-            return new Share(instance.id(), instance.key(), context.getOrDefault(QuorumTables.WEIGHTS, instance.key().toHex()).getWeight());
+            return new Share(
+                    instance.id(),
+                    instance.key(),
+                    context.getOrDefault(QuorumTables.WEIGHTS, instance.key().toHex())
+                            .getWeight());
         }
-        return new Share(instance.id(), account, weighting == Weighting.STAKE ? stake : context.effectiveWeight(account));
+        return new Share(
+                instance.id(), account, weighting == Weighting.STAKE ? stake : context.effectiveWeight(account));
     }
 
     private static void check(List<Share> shares) {

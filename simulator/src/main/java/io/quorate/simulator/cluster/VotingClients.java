@@ -99,7 +99,7 @@ final class VotingClients {
             default -> new BallotRule.Secret(first, new BlockTime(first.millis() + random.between(50L, 3_000L)));
         };
         QuorumKind simple = listed ? QuorumKind.MAJORITY : QuorumKind.PLURALITY;
-return new DecisionRules(
+        return new DecisionRules(
                 electorate, random.happens(0.5) ? simple : QuorumKind.SUPERMAJORITY, weighting, ballot);
     }
 

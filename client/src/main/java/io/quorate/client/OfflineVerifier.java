@@ -52,7 +52,7 @@ public final class OfflineVerifier {
      * @param pin a trusted block that the proven history must contain
      */
     public Outcome verify(byte[] bytes, Optional<Pin> pin) {
-        if (bytes.length == 0 || bytes[0] != '{') {
+        if (!isJson(bytes)) {
             return verifier.verify(bytes, pin);
         }
         Receipt receipt;
@@ -64,7 +64,15 @@ public final class OfflineVerifier {
         return verifier.verify(receipt, pin);
     }
 
-    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
+    /** No receipt in protobuf starts like this: where its first byte is a line feed, a length over 127 follows. */
+private static boolean isJson(byte[] bytes) {
+    for (byte next : bytes) {
+        if (" \t\r\n".indexOf(next) < 0) { return next == '{'; }
+    }
+    return false;
+}
+
+public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         return verifier.verify(receipt, pin);
     }
 

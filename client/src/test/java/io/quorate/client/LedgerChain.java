@@ -127,7 +127,10 @@ final class LedgerChain {
         return block(Duration.ofSeconds(1), List.of(transactions));
     }
 
-    /** Adds a block that ends the epoch. */
+    /** Adds an empty block this much later. */
+void pause(Duration later) { block(later, List.of()); }
+
+/** Adds a block that ends the epoch. */
     void endEpoch() {
         block(EPOCH, List.of());
     }
@@ -219,10 +222,10 @@ final class LedgerChain {
 
     Receipt receipt(String kind, String name, Optional<Height> from) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            StateKey key = new LedgerEntries().key(kind, name).orElseThrow();
+            
             return build(
                     snapshot.height(),
-                    new Receipt.Entry(kind, name, snapshot.get(key), new ChainQueries(snapshot).prove(key)),
+                    new LedgerEntries().claim(kind, name, snapshot),
                     from);
         }
     }

@@ -1,5 +1,10 @@
 package io.quorate.client;
 
+import java.util.Collections;
+import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each receipt has exactly one JSON form, and a receipt with a flipped bit is refused. */
+/** A receipt may be reformatted, but one with a flipped bit is refused. */
 class ReceiptJsonTest {
     private static final LedgerChain CHAIN = new LedgerChain();
     private static final OfflineVerifier VERIFIER = new OfflineVerifier(CHAIN.genesis);
@@ -205,14 +210,29 @@ class ReceiptJsonTest {
     }
 
     @Test
-    void otherFormattingsOfAReceiptAreRefused() {
+    void aReformattedReceiptIsProven() {
+for (Receipt receipt : all()) {
+String json = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
+for (String other : List.of(json.strip(), "\n " + json + "\n", json.replace("\n", "\r\n"), json.replace("  ", "\t"), json.replace("\u00e4", "\\u00e4"), reversed(ReceiptJson.tree(receipt)).toString())) {
+assertThat(verify(other.getBytes(StandardCharsets.UTF_8))).as(other).isInstanceOf(Outcome.Proven.class);
+} } }
+
+/** The same JSON, with the members of each object in reverse order. */
+private static JsonNode reversed(JsonNode json) {
+if (json.isArray()) { return Json.array().addAll(json.valueStream().map(ReceiptJsonTest::reversed).toList()); }
+if (!json.isObject()) { return json; }
+List<Map.Entry<String, JsonNode>> members = new ArrayList<>(json.properties());
+Collections.reverse(members);
+ObjectNode out = Json.object();
+members.forEach(member -> out.set(member.getKey(), reversed(member.getValue())));
+return out;
+}
+
+@Test
+void otherSpellingsOfItsValuesAreRefused() {
         String json = new String(ReceiptJson.write(inclusion), StandardCharsets.UTF_8);
         for (String other : List.of(
-                json.strip(),
-                json + "\n",
-                json.replace("\n", "\r\n"),
-                json.replace("  ", "\t"),
-                json.replace("\u00e4", "\\u00e4"),
+                
                 json.replaceFirst("\"height\": (\\d+)", "\"height\": $1.0"),
                 json.replaceFirst("\"power\": \"1", "\"power\": \"01"),
                 json.replaceFirst("\"seal\": \"([0-9a-f]*)\"", "\"seal\": \"$1\",\n  \"more\": 1"),
@@ -240,7 +260,7 @@ class ReceiptJsonTest {
     }
 
     @Test
-    void randomlyChangedJsonIsNeverProven() {
+    void randomlyChangedJsonIsProvenOnlyIfItMeansTheSame() {
         byte[][] honest = all().stream().map(ReceiptJson::write).toArray(byte[][]::new);
         for (long seed = 1; seed <= 3_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
@@ -248,11 +268,15 @@ class ReceiptJsonTest {
             byte[] bytes = changed(original, random);
             assertThat(verify(bytes) instanceof Outcome.Proven)
                     .as("seed %d", seed)
-                    .isEqualTo(Arrays.equals(original, bytes));
+                    .isEqualTo(isSameJson(original, bytes));
         }
     }
 
-    /** Removes or repeats a part, or replaces it by a JSON token. */
+    private static boolean isSameJson(byte[] original, byte[] changed) {
+try { return Json.read(original).equals(Json.read(changed)); } catch (IllegalArgumentException e) { return false; }
+}
+
+/** Removes or repeats a part, or replaces it by a JSON token. */
     private static byte[] changed(byte[] bytes, SplittableRandom random) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         int at = random.nextInt(text.length());

@@ -140,7 +140,7 @@ class ConsistencyTest {
                 .as("pending, expired, unknown")
                 .containsExactly(3, 4, 5);
         succeed("vote --instance voter --decision release --value yes --total-instances 1", cut, good);
-        succeed("gate release --expect yes --timeout 2m --chain local", cut, good);
+        succeed("gate release --any-rules --expect yes --timeout 2m --chain local", cut, good);
 
         CommandResult stale = run("kv get colour --consistency stale", cut);
         assertThat(stale.out()).isEqualTo("old\n");

@@ -188,8 +188,7 @@ class LyingNodeTest {
                         "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
-                    "gate",
-                    each,
+                    "gate", each, "--any-rules",
                     "--expect",
                     "yes",
                     "--timeout",
@@ -201,7 +200,7 @@ class LyingNodeTest {
 
             assertThat(gate.status()).as(gate.toString()).isEqualTo(3);
             assertThat(gate.out()).startsWith("TIMED OUT: ").doesNotContain("yes");
-            assertThat(gate.err()).contains("receipt is for an older state");
+            assertThat(gate.err()).contains(each.equals(topic) ? "is OPEN, votes: 1" : "has not been opened yet");
         }
     }
 

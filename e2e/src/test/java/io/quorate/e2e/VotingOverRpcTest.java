@@ -123,7 +123,7 @@ class VotingOverRpcTest {
         String height = " --trusted " + head.path("height").asText() + ":";
         String right = height + head.path("id").asText();
         String forked = height + head.path("parentId").asText();
-        String gate = "gate pinned --expect yes --chain dev";
+        String gate = "gate pinned --any-rules --expect yes --chain dev";
         String put = "kv put pinned value --chain dev --key " + keys.resolve("own.json");
 
         assertThat(succeeds(gate + right)).contains("(proven from the trusted block ");
@@ -286,12 +286,12 @@ class VotingOverRpcTest {
     @Execution(ExecutionMode.CONCURRENT)
     void theExitStatusOfAGateTellsTheOutcome() {
         succeeds("register gatekeeper");
-        CommandResult unopened = run("gate ship --expect yes --timeout 0s");
+        CommandResult unopened = run("gate ship --any-rules --expect yes --timeout 0s");
         succeeds("vote --instance gatekeeper --decision ship --value no --total-instances 2");
-        CommandResult open = run("gate ship --expect yes --timeout 0s");
+        CommandResult open = run("gate ship --any-rules --expect yes --timeout 0s");
         succeeds("vote --instance gatekeeper --decision sink --value no --total-instances 1");
-        CommandResult refused = run("gate sink --expect yes");
-        CommandResult failed = run("gate sink --expect no --receipt /no/such/directory/receipt.json");
+        CommandResult refused = run("gate sink --any-rules --expect yes");
+        CommandResult failed = run("gate sink --any-rules --expect no --receipt /no/such/directory/receipt.json");
 
         assertThat(unopened.status()).as(unopened.toString()).isEqualTo(3);
         assertThat(unopened.err()).isEqualTo("quorate: waiting: \"ship\" has not been opened yet\n");
@@ -313,7 +313,7 @@ class VotingOverRpcTest {
         succeeds("vote --instance undecided --decision split --value yes");
         succeeds("vote --instance opposed --decision split --value no");
 
-        CommandResult closed = run("gate split --expect yes --timeout 1m");
+        CommandResult closed = run("gate split --any-rules --expect yes --timeout 1m");
 
         assertThat(closed.status()).as(closed.toString()).isEqualTo(1);
         assertThat(closed.out()).startsWith("NOT PASSED").contains("undecided", "opposed");

@@ -19,8 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Reads and writes receipts as JSON. Each receipt has exactly one accepted form: an indent of two spaces, members in a
- * fixed order, lower-case hexadecimal digits and one line feed at the end, as {@code jq .} prints it.
+ * Reads and writes receipts as JSON. White space, the order of members and the escapes in strings are free. Otherwise a
+ * receipt has one accepted form: lower-case hexadecimal digits, plain integers, and no unknown or repeated member.
  */
 public final class ReceiptJson {
     /** Maximum length of the JSON, in bytes. */
@@ -73,16 +73,17 @@ public final class ReceiptJson {
     /**
      * Reads a receipt. Checks only the format; the receipt is not verified.
      *
-     * @throws IllegalArgumentException with a reason, if the bytes are not exactly the form that {@link #write}
+     * @throws IllegalArgumentException with a reason, if the bytes are not a formatting of what {@link #write}
      *     produces
      */
     public static Receipt read(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException("larger than " + MAX_BYTES + " bytes");
         }
-        Receipt receipt = of(parse(bytes));
-        if (!Arrays.equals(write(receipt), bytes)) {
-            throw new IllegalArgumentException("not in canonical form");
+        JsonNode json = parse(bytes);
+Receipt receipt = of(json);
+// Otherwise a member that the checks ignore could tell a reader of the file something else.
+if (!parse(write(receipt)).equals(json)) { throw new IllegalArgumentException("a value is not in canonical form, or contradicts another");
         }
         return receipt;
     }

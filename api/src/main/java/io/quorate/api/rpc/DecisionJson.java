@@ -48,31 +48,15 @@ public record DecisionJson(
                 Ended.of(decision.result(), decision.closing(), decision.pruned()));
     }
 
-    /**
-     * Converts a decision's own state entry, as of a block time. The members are those of a whole decision without the lists,
-     * which are separate entries.
-     */
-    public static DecisionJson record(Decision decision, BlockTime time) {
-        return new DecisionJson(
-                Opened.of(
-                        decision.topic(),
-                        decision.status(time),
-                        decision.rules(),
-                        decision.opening(),
-                        decision.voteCount()),
-                new DecisionPage(
-                        Optional.empty(),
-                        Optional.of(decision.count().ballots())
-                                .filter(count -> decision.rules().isSecret()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()),
-                Optional.empty(),
-                Optional.empty(),
-                Ended.of(decision.result(time), decision.closing(), decision.pruned()));
-    }
+    /** Converts a decision with all its votes. The result may exceed a page, so it is no answer to a call. */
+public static DecisionJson whole(DecisionView decision) {
+DecisionJson first = of(decision, 0, PAGE);
+DecisionPage all = first.page;
+while (all.nextOffset().isPresent()) { all = all.followedBy(DecisionPage.of(decision, all.nextOffset().orElseThrow(), PAGE)); }
+return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended);
+}
 
-    /** The first members of a decision. */
+/** The first members of a decision. */
     public record Opened(
             @Doc("the decision's topic") String topic,
 

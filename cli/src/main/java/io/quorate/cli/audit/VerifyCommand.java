@@ -1,5 +1,8 @@
 package io.quorate.cli.audit;
 
+import io.quorate.cli.options.PolicyOption;
+import io.quorate.client.Approval;
+import io.quorate.client.Policy;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
@@ -32,13 +35,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if"
-                + " not, 2 on a usage error.%n",
+        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a" + " usage error. Anybody may open a decision with any rules: to check an approval, use --policy. The status" + " is then 0 only if the receipt also meets the policy.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate verify receipt.json --chain genesis.json",
+"  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --expect approve",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -64,7 +67,16 @@ public final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private final TrustedOption trusted = new TrustedOption();
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Mixin
+private final PolicyOption policyFile = new PolicyOption();
+
+@Option(names = "--decision", paramLabel = "TOPIC", description = "With --policy: the decision's full topic.")
+private Optional<String> topic = Optional.empty();
+
+@Option(names = "--expect", paramLabel = "VALUE", description = "With --policy: the expected result, such as approve.")
+private Optional<String> expected = Optional.empty();
+
+@Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Mixin
@@ -79,29 +91,26 @@ public final class VerifyCommand implements Callable<Integer> {
         if (file.isPresent() == basePath.isPresent()) {
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
-        if (basePath.isPresent()) {
-            return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
+        if (policyFile.isGiven() != topic.isPresent() || topic.isPresent() != expected.isPresent()) {
+throw OperatorException.usage("--policy, --decision and --expect must be used together"); }
+if (basePath.isPresent() && policyFile.isGiven()) { throw OperatorException.usage("--policy requires a receipt file, not --base-path"); }
+if (basePath.isPresent()) { return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
         }
-        Optional<Pin> pin = trusted.pin();
         Genesis genesis = Chains.load(chain);
-        OfflineVerifier verifier = new OfflineVerifier(genesis);
-        Outcome outcome = verifier.verify(bytes(file.orElseThrow()), pin);
-        boolean proven = outcome instanceof Outcome.Proven;
-        if (json) {
-            terminal.print(CliJson.pretty(described(outcome, verifier.schemas())));
-        } else if (outcome instanceof Outcome.Proven fact) {
-            terminal.print("proven: " + Statement.of(fact, verifier.schemas()));
-            if (!genesis.scheme().equals(SignatureSchemes.ed25519().id())) {
-                terminal.print("signed with " + String.join(" and ", fact.schemes()));
-            }
-            TrustedOption.note(pin, terminal);
-        } else if (outcome instanceof Outcome.Refused refused) {
-            terminal.show("REFUSED at check " + refused.check().id() + ": " + refused.reason());
-        }
-        return proven ? 0 : 1;
-    }
+ReceiptReport report = new ReceiptReport(genesis, terminal, json);
+Optional<Policy> policy = policyFile.read(trusted);
+if (policy.isPresent()) {
+    Approval approval = PolicyOption.verifier(policy.get(), genesis).verify(bytes(file.orElseThrow()), topic.orElseThrow(), expected.orElseThrow());
+    report.print(approval);
+    return approval instanceof Approval.Approved ? 0 : 1;
+}
+Optional<Pin> pin = trusted.pin();
+Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
+report.print(outcome);
+return outcome instanceof Outcome.Proven ? 0 : 1;
+}
 
-    private static byte[] bytes(Path file) {
+private static byte[] bytes(Path file) {
         try {
             return SmallFile.read(file, ReceiptJson.MAX_BYTES);
         } catch (NoSuchFileException e) {
@@ -109,31 +118,5 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw OperatorException.usage("cannot read " + file + ": " + FileErrors.reason(e));
         }
-    }
-
-    private static ObjectNode described(Outcome outcome, ModuleSchemas schemas) {
-        if (outcome instanceof Outcome.Refused refused) {
-            return Json.object()
-                    .put("proven", false)
-                    .put("check", refused.check().id())
-                    .put("reason", refused.reason());
-        }
-        Outcome.Proven proven = (Outcome.Proven) outcome;
-        ObjectNode result = Json.object().put("proven", true).put("statement", Statement.of(proven, schemas));
-        result.setAll(Statement.members(proven, schemas));
-        result.put("height", proven.under().height().number())
-                .put("blockId", proven.under().id().toString())
-                .put("timeMillis", proven.under().time().millis())
-                .put("certifiedHeight", proven.certified().height().number())
-                .put("certifiedBlockId", proven.certified().id().toString())
-                .put("signedPower", proven.signed().toString())
-                .put("totalPower", proven.total().toString())
-                .put("scheme", String.join(",", proven.schemes()))
-                .put("steps", proven.steps())
-                .put("pinned", proven.pinned());
-        if (!proven.pinned()) {
-            result.put("note", OfflineVerifier.UNPINNED);
-        }
-        return result;
     }
 }

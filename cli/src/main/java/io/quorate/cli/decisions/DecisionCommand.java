@@ -1,5 +1,6 @@
 package io.quorate.cli.decisions;
 
+import io.quorate.cli.terminal.DecisionText;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.cli.rpc.ClientCommand;

@@ -1,5 +1,6 @@
 package io.quorate.cli.decisions;
 
+import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
@@ -22,13 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks a node for a decision, and for a receipt once it is closed.
+ * Asks a node for a decision. With a verifier it reads nothing but receipts, so all that it returns is proven.
  *
  * @param needsReceipt whether the end of the decision needs a receipt
  * @param verifier checks the receipt; without one the node is trusted
+ * @param hopeless whether a verified receipt shows that waiting for the end of the decision is pointless
  */
-record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier)
-        implements DecisionWait.Poller {
+record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier, Predicate<Receipt> hopeless) implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
 
@@ -38,11 +39,16 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
     /** Upper bound on the JSON length of a decision's votes. */
     private static final long MAX_CHARACTERS = 64 << 20;
 
-    @Override
-    public DecisionWait.PollResult poll() throws InterruptedException {
+    DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier) {
+this(client, topic, needsReceipt, verifier, receipt -> false);
+}
+
+@Override
+public DecisionWait.PollResult poll() throws InterruptedException {
         RpcClient bounded = client.within(client.connection().timeout());
         try {
-            DecisionJson decision = fetchAllPages(bounded);
+            if (verifier.isPresent()) { return proven(bounded, verifier.get()); }
+DecisionJson decision = fetchAllPages(bounded);
             if (!decision.opened().status().isClosed()) {
                 return new DecisionWait.Waiting(Optional.of(decision), progress(decision));
             }
@@ -53,7 +59,7 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
             }
             boolean unopened = e.code() == NOT_FOUND;
             return new DecisionWait.Waiting(
-                    Optional.empty(), unopened ? Quoted.of(topic) + " has not been opened yet" : RpcClient.describe(e));
+                    Optional.empty(), unopened ? unopened() : RpcClient.describe(e));
         } catch (IOException e) {
             if (AccessException.isPermanent(e)) {
                 throw client.unreachable(e);
@@ -102,41 +108,54 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
                 + decision.opened().voteCount();
     }
 
-    /** Takes the proven fields from the receipt, and the rest from the node's response. */
-    private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported)
-            throws RpcErrorException, IOException, InterruptedException {
-        QuorateClient node = new QuorateClient(bounded.connection());
-        About about = new About.Decision(topic);
+    private String unopened() {
+        return Quoted.of(topic) + " has not been opened yet";
+    }
+
+    private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust) throws RpcErrorException, IOException, InterruptedException {
         Receipt receipt;
         try {
-            receipt = verifier.isPresent() ? verifier.get().fetch(node, about) : node.receipt(about, Optional.empty());
+            receipt = trust.fetch(new QuorateClient(bounded.connection()), new About.Decision(topic));
         } catch (RpcErrorException e) {
-            if (e.code() != NOT_FOUND) {
-                throw e;
-            }
-            // The decision exists, but a block of the proof, such as the trusted one, is missing.
-            return new DecisionWait.Waiting(Optional.empty(), "the node returned no receipt: " + RpcClient.describe(e));
+            return noReceipt(e);
         }
-        if (verifier.isPresent()) {
-            var unused = verifier.get().verify(receipt, "the decision " + Quoted.of(topic));
+        Optional<DecisionJson> decision = ReceiptTrust.decision(trust.verify(receipt, "the decision " + Quoted.of(topic))).map(DecisionJson::whole);
+        if (decision.isEmpty()) {
+            return new DecisionWait.Waiting(decision, unopened());
         }
-        if (receipt.claim() instanceof Receipt.Entry entry && entry.value().isEmpty()) {
-            // The receipt came from another node after a failover.
-            return new DecisionWait.Waiting(Optional.empty(), BEHIND);
+        return decision.get().opened().status().isClosed() || hopeless.test(receipt)
+                ? new DecisionWait.Closed(decision.get(), Optional.of(receipt))
+                : new DecisionWait.Waiting(decision, progress(decision.get()));
+    }
+
+    /** Adds a receipt, unverified, to what the node reported. */
+    private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported) throws RpcErrorException, IOException, InterruptedException {
+        Receipt receipt;
+        try {
+            receipt = new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
+        } catch (RpcErrorException e) {
+            return noReceipt(e);
         }
-        Decision shown = SecretBallot.decision(topic, receipt.claim());
-        DecisionJson proven = DecisionJson.record(shown, receipt.proven().time());
-        // The receipt does not prove the lists.
-        DecisionPage lists = new DecisionPage(
-                reported.page().votes(),
-                proven.page().commitCount(),
-                reported.page().commits(),
-                reported.page().electors(),
-                Optional.empty());
-        DecisionJson decision =
-                new DecisionJson(proven.opened(), lists, reported.tally(), reported.tallyCount(), proven.ended());
-        return decision.opened().status().isClosed()
-                ? new DecisionWait.Closed(decision, Optional.of(receipt))
-                : new DecisionWait.Waiting(Optional.of(decision), BEHIND);
+        // After a failover the receipt may come from a node that is behind.
+        return showsClosed(receipt)
+                ? new DecisionWait.Closed(reported, Optional.of(receipt))
+                : new DecisionWait.Waiting(Optional.empty(), BEHIND);
+    }
+
+    private static boolean showsClosed(Receipt receipt) throws IOException {
+        try {
+            return receipt.claim() instanceof Receipt.Entry entry
+                    && entry.value().map(Decision::fromBytes).filter(decision -> decision.status(receipt.proven().time()).isClosed()).isPresent();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the node's receipt has a malformed decision", e);
+        }
+    }
+
+    /** Here NOT_FOUND is not about the decision: a block of the proof, such as the trusted one, is missing. */
+    private static DecisionWait.PollResult noReceipt(RpcErrorException e) throws RpcErrorException {
+        if (e.code() != NOT_FOUND) {
+            throw e;
+        }
+        return new DecisionWait.Waiting(Optional.empty(), "the node returned no receipt: " + RpcClient.describe(e));
     }
 }

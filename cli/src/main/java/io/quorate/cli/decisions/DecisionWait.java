@@ -23,7 +23,7 @@ record DecisionWait(Poller poller, Clock clock, Consumer<String> progress) {
     /** The result of one poll. */
     sealed interface PollResult {}
 
-    /** The decision, with its votes, and with a receipt if one was asked for. */
+    /** The end of the wait: the decision, with its votes, and with a receipt if one was asked for. */
     record Closed(DecisionJson decision, Optional<Receipt> receipt) implements PollResult {}
 
     /** The decision is still open or not yet opened, or no node is available. */

@@ -1,5 +1,11 @@
 package io.quorate.cli.decisions;
 
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.cli.options.PolicyOption;
+import io.quorate.client.Approval;
+import io.quorate.client.PolicyVerifier;
+import io.quorate.client.Policy;
+import io.quorate.cli.terminal.DecisionText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
@@ -29,15 +35,15 @@ import picocli.CommandLine.Parameters;
         name = "gate",
         header = "Wait for a decision, and report its outcome in the exit status.",
         description = {
-            "%nExit status 0: decided for the expected value. 1: decided for another value, or closed"
-                    + " without a result. 3: timed out. 4: the command failed.",
+            "%nAnybody may open a decision with any rules, so say whose approval counts with --policy.",
+"Exit status 0: decided for the expected value. 1: decided for another value, closed" + " without a result, or not by the policy. 3: timed out. 4: the command failed.",
             "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
         },
         sortOptions = false,
         footer = {
             "",
             "Example:",
-            "  quorate gate release-7 --expect approve --timeout 2h --receipt receipt.json --chain genesis.json"
+            "  quorate gate acme/release-7 --expect approve --policy policy.json --timeout 2h --chain genesis.json"
         })
 public final class GateCommand implements Callable<Integer> {
     private static final int REJECTED = 1;
@@ -47,7 +53,7 @@ public final class GateCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "TOPIC", description = "The decision's topic.")
+    @Parameters(paramLabel = "TOPIC", description = "The decision's full topic.")
     private String topic = "";
 
     @Option(
@@ -57,8 +63,13 @@ public final class GateCommand implements Callable<Integer> {
             description = "The expected result, such as approve.")
     private String expected = "";
 
-    @Option(
-            names = "--timeout",
+    @Mixin
+private final PolicyOption policyFile = new PolicyOption();
+
+@Option(names = "--any-rules", description = "Instead of --policy: accept the outcome whoever voted, and by whatever rules.")
+private boolean anyRules;
+
+@Option(names = "--timeout",
             paramLabel = "TIME",
             description = "How long to wait, such as 30m or 2h. 0s checks once. Default: until the decision is closed.")
     private Optional<String> timeout = Optional.empty();
@@ -72,7 +83,7 @@ public final class GateCommand implements Callable<Integer> {
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "Accept only an outcome that is proven against this genesis. Otherwise the node is trusted.")
+            description = "Accept only an outcome that is proven against this genesis. Required with --policy; otherwise the node is trusted without it.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
@@ -101,24 +112,35 @@ public final class GateCommand implements Callable<Integer> {
     private int await() throws InterruptedException {
         Optional<Duration> limit = timeout.map(
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
-        Optional<ReceiptTrust> verifier = trusted.receipts(chain);
-        DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent() || chain.isPresent(), verifier);
-        DecisionWait wait = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress);
-        DecisionWait.Outcome outcome = wait.until(limit);
+        Optional<ReceiptTrust> given = trusted.receipts(chain);
+if (policyFile.isGiven() == anyRules) {
+throw OperatorException.usage("gate: specify either --policy FILE, which says whose approval counts, or --any-rules to accept anybody's"); }
+if (policyFile.isGiven() && given.isEmpty()) {
+throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified"); }
+Optional<Policy> policy = policyFile.read(trusted);
+Optional<Pin> pin = policy.map(Policy::trusted).orElseGet(trusted::pin);
+Optional<ReceiptTrust> verifier = given.map(trust -> new ReceiptTrust(trust.genesis(), pin));
+Optional<PolicyVerifier> judge = policy.map(demands -> PolicyOption.verifier(demands, verifier.orElseThrow().genesis()));
+DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent(), verifier,
+        receipt -> judge.flatMap(by -> unmet(by, receipt)).filter(unmet -> unmet.demand() != Approval.Demand.CLOSED).isPresent());
+DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
 
-        outcome.receipt().ifPresent(this::write);
-        boolean approved = outcome.decided(expected);
-        String verdict = verdict(outcome, approved);
-        ObjectNode answer = Json.object()
+outcome.receipt().ifPresent(this::write);
+Optional<Approval.NotMet> unmet = outcome.closed() ? judge.flatMap(by -> unmet(by, outcome.receipt().orElseThrow())) : Optional.empty();
+boolean approved = outcome.decided(expected) && unmet.isEmpty();
+String verdict = verdict(outcome, unmet) + (outcome.closed() && verifier.isPresent() ? " (proven " + TrustedOption.from(pin) + ")" : "");
+ObjectNode answer = Json.object()
                 .put("approved", approved)
                 .put("timedOut", !outcome.closed())
                 .put("proven", outcome.closed() && verifier.isPresent())
-                .put("pinned", outcome.closed() && trusted.pin().isPresent())
+                .put("pinned", outcome.closed() && pin.isPresent()).put("anyRules", anyRules)
                 .put("verdict", verdict);
-        outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
+        unmet.ifPresent(why -> answer.put("check", why.demand().id()));
+outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
             outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
+if (verifier.isEmpty() && outcome.decision().isPresent()) { terminal.print("note: this is the node's word; nothing is verified without --chain"); }
         }
         if (!outcome.closed()) {
             return TIMED_OUT;
@@ -126,7 +148,13 @@ public final class GateCommand implements Callable<Integer> {
         return approved ? 0 : REJECTED;
     }
 
-    /** No node can delay the command beyond its timeout, except for the final poll. */
+    private Optional<Approval.NotMet> unmet(PolicyVerifier judge, Receipt verified) {
+Approval approval = judge.verify(verified, topic, expected);
+if (approval instanceof Approval.Unproven unproven) { throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal()); }
+return approval instanceof Approval.NotMet unmet ? Optional.of(unmet) : Optional.empty();
+}
+
+/** No node can delay the command beyond its timeout, except for the final poll. */
     private RpcClient client(Optional<Duration> limit) {
         RpcClient client = consistency.forPolling(node.client());
         return limit.filter(time -> !time.isZero())
@@ -146,21 +174,20 @@ public final class GateCommand implements Callable<Integer> {
         });
     }
 
-    private String verdict(DecisionWait.Outcome outcome, boolean approved) {
+    private String verdict(DecisionWait.Outcome outcome, Optional<Approval.NotMet> unmet) {
         String name = Quoted.of(topic);
         if (!outcome.closed()) {
             return "TIMED OUT: no outcome of " + name + " is known after "
                     + timeout.orElseThrow(() -> new IllegalStateException("timed out without a timeout"))
                     + ": " + outcome.reason();
         }
-        String proven = chain.isPresent() ? " (proven " + TrustedOption.from(trusted.pin()) + ")" : "";
-        if (approved) {
-            return "PASSED: " + name + " is decided: " + Quoted.of(expected) + proven;
-        }
-        return "NOT PASSED: " + name
+        if (unmet.filter(why -> why.demand() != Approval.Demand.RESULT).isPresent()) {
+return "NOT PASSED: " + name + " does not meet the policy: " + unmet.orElseThrow().reason(); }
+if (outcome.decided(expected)) {
+return "PASSED: " + name + " is decided: " + Quoted.of(expected) + (anyRules ? ", by electors and rules that were not checked" : ", and meets the policy"); }
+return "NOT PASSED: " + name
                 + outcome.result()
                         .map(value -> " is decided: " + Quoted.of(value) + ", not " + Quoted.of(expected))
-                        .orElseGet(() -> " closed without a result: " + outcome.status())
-                + proven;
+                        .orElseGet(() -> " closed without a result: " + outcome.status());
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.cli.options;
 
+import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.client.ProvenDecision;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
@@ -33,7 +35,17 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
         return (Outcome.Proven) outcome;
     }
 
-    /** Fetches a receipt and verifies it. */
+    /**
+ * The decision that a verified receipt proves, if it proves one.
+ *
+ * @throws OperatorException if the decision needs a newer version
+ */
+public static Optional<DecisionView> decision(Outcome.Proven proven) {
+try { return ProvenDecision.of(proven); } catch (IllegalArgumentException e) {
+throw OperatorException.failure("the decision has a format that this version does not support: update quorate", e); }
+}
+
+/** Fetches a receipt and verifies it. */
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {
         return verify(fetch(node, about), what);

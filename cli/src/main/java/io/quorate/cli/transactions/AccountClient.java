@@ -81,7 +81,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
 
     /**
      * The output of a command that changed a decision: the transaction, and the decision's state after it. With a known
-     * genesis, the state is proven and lists no votes; otherwise the node is trusted.
+     * genesis, the state is proven; otherwise the node is trusted.
      *
      * @throws OperatorException if the node's proof is refused, or older than the change
      */
@@ -96,10 +96,10 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                     + ", but the node proves the decision " + Quoted.of(topic) + " only as of block "
                     + proven.under().height());
         }
-        Decision decision = SecretBallot.decision(topic, proven.claim());
+        
         BlockHeader block = proven.under();
         return new Changed(
-                DecisionJson.record(decision, block.time()),
+                DecisionJson.of(SecretBallot.decision(topic, proven), 0, DecisionJson.PAGE),
                 done.height(),
                 done.id(),
                 new AsOf(block.height(), block.time(), false));

@@ -1,5 +1,8 @@
 package io.quorate.cli.transactions;
 
+import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.client.About;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.rpc.DecisionJson;
@@ -48,12 +51,12 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      *     open
      */
     static SecretBallot of(String topic, Outcome.Proven proven) {
-        Decision decision = decision(topic, proven.claim());
+        DecisionView decision = decision(topic, proven);
         BlockTime now = proven.under().time();
         if (!(decision.rules().ballot() instanceof BallotRule.Secret secret)) {
             throw OperatorException.failure("the ballot on " + Quoted.of(topic) + " is open: see quorate vote");
         }
-        return new SecretBallot(decision.status(now).name(), secret.commits(), secret.reveals(), now);
+        return new SecretBallot(decision.status().name(), secret.commits(), secret.reveals(), now);
     }
 
     /**
@@ -62,26 +65,13 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      * @throws OperatorException if the receipt is for another decision, shows that there is none, or needs a newer
      *     version
      */
-    public static Decision decision(String topic, Receipt.Claim claim) {
-        if (!(claim instanceof Receipt.Entry entry
-                && entry.kind().equals(LedgerEntries.DECISION)
-                && entry.name().equals(topic))) {
-            throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic));
-        }
-        byte[] record = entry.value()
-                .orElseThrow(
-                        () -> OperatorException.failure("NO_SUCH_DECISION: there is no decision " + Quoted.of(topic)));
-        try {
-            return Decision.fromBytes(record);
-        } catch (IllegalArgumentException e) {
-            throw OperatorException.failure(
-                    "the decision " + Quoted.of(topic)
-                            + " has a format that this version does not support: update quorate",
-                    e);
-        }
-    }
+    static DecisionView decision(String topic, Outcome.Proven proven) {
+if (!new About.Decision(topic).fits(proven.claim())) {
+throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic)); }
+return ReceiptTrust.decision(proven).orElseThrow(() -> OperatorException.failure("NO_SUCH_DECISION: there is no decision " + Quoted.of(topic)));
+}
 
-    public static String shown(BlockTime time) {
+public static String shown(BlockTime time) {
         return Instant.ofEpochMilli(time.millis()).toString();
     }
 

@@ -22,14 +22,14 @@ final class ReceiptForm {
     static MessageShape shape(MessageShape step, MessageShape validatorSet) {
         Field header = Field.bytes(1, BlockHeader.BYTES);
         MessageShape leaf = MessageShape.of("leaf", Field.bytes(1, Hash.SIZE), Field.bytes(2, Hash.SIZE));
-        MessageShape entry = MessageShape.of(
-                "claim of an entry",
-                Field.bytes(1, Receipt.MAX_KIND_BYTES),
-                Field.bytes(2, Receipt.MAX_NAME_BYTES),
-                Field.bytes(3, Receipt.MAX_CONTENT_BYTES),
-                Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH),
-                Field.message(5, leaf));
-        return MessageShape.of(
+        Field kind = Field.bytes(1, Receipt.MAX_KIND_BYTES);
+Field name = Field.bytes(2, Receipt.MAX_NAME_BYTES);
+Field value = Field.bytes(3, Receipt.MAX_CONTENT_BYTES);
+Field siblings = Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH);
+Field other = Field.message(5, leaf);
+MessageShape part = MessageShape.of("part of an entry", kind, name, value, siblings, other);
+MessageShape entry = MessageShape.of("claim of an entry", kind, name, value, siblings, other, Field.messages(6, part, Receipt.MAX_PARTS));
+return MessageShape.of(
                 "receipt",
                 Field.message(1, MessageShape.of("checkpoint", header, Field.message(2, validatorSet))),
                 Field.messages(2, step, Receipt.MAX_STEPS),
@@ -120,6 +120,7 @@ final class ReceiptForm {
                 .addAllSiblings(hashes(entry.proof()));
         entry.value().ifPresent(value -> wire.setValue(ByteString.copyFrom(value)));
         entry.proof().other().ifPresent(leaf -> wire.setOther(leaf(leaf)));
+entry.parts().forEach(part -> wire.addParts(entry(part)));
         return wire.build();
     }
 
@@ -192,7 +193,7 @@ final class ReceiptForm {
                 wire.hasValue() ? Optional.of(wire.getValue().toByteArray()) : Optional.empty(),
                 new SparseMerkleProof(
                         hashes(wire.getSiblingsList()),
-                        wire.hasOther() ? Optional.of(leaf(wire.getOther())) : Optional.empty()));
+                        wire.hasOther() ? Optional.of(leaf(wire.getOther())) : Optional.empty()), wire.getPartsList().stream().map(ReceiptForm::entry).toList());
     }
 
     private static Receipt.Unexecuted unexecuted(Wire.UnexecutedClaim wire) {

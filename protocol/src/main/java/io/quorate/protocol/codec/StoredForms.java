@@ -106,13 +106,17 @@ public final class StoredForms {
 
     /** Reads a receipt. Only its format is checked. */
     public static Receipt receipt(byte[] bytes) {
-        if (bytes.length > Receipt.MAX_BYTES) {
-            throw new IllegalArgumentException("a receipt has at most " + Receipt.MAX_BYTES + " bytes");
-        }
-        return ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
-    }
+        requireLength(bytes, Receipt.MAX_BYTES_WITH_PARTS);
+Receipt receipt = ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
+requireLength(bytes, receipt.maxBytes());
+return receipt;
+}
 
-    /** Encodes certified headers. */
+private static void requireLength(byte[] receipt, int limit) {
+if (receipt.length > limit) { throw new IllegalArgumentException("a receipt has at most " + limit + " bytes"); }
+}
+
+/** Encodes certified headers. */
     public static byte[] encodeSteps(List<Receipt.Step> steps) {
         return ReceiptForm.toWire(steps).toByteArray();
     }

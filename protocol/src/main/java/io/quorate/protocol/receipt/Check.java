@@ -29,7 +29,9 @@ public enum Check {
     NAME,
     /** The Merkle path leads from the claim to the header's root. */
     PROOF,
-    /** The seal matches, so the receipt was not damaged. */
+    /** The claim comes with exactly the entries that it refers to, such as all votes of a decision. */
+PARTS,
+/** The seal matches, so the receipt was not damaged. */
     SEAL;
 
     /** A stable name for programs: in lower case. */

@@ -1,5 +1,8 @@
 package io.quorate.protocol.receipt;
 
+import io.quorate.protocol.receipt.EntryNames.Reference;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -293,6 +296,21 @@ public final class ReceiptVerifier {
     }
 
     private void check(BlockHeader header, Receipt.Entry entry) throws Refusal {
+checkProof(header, entry);
+Deque<Reference> due = new ArrayDeque<>(references(entry));
+for (Receipt.Entry part : entry.parts()) {
+    require(Check.PARTS, new Reference(part.kind(), part.name()).equals(due.poll()), "a part is missing, out of order, or belongs to another entry");
+    checkProof(header, part);
+    due.addAll(references(part));
+}
+require(Check.PARTS, due.isEmpty(), "a part is missing");
+}
+
+private List<Reference> references(Receipt.Entry entry) {
+return entry.value().map(value -> names.references(new Reference(entry.kind(), entry.name()), value)).orElse(List.of());
+}
+
+private void checkProof(BlockHeader header, Receipt.Entry entry) throws Refusal {
         StateKey key = requirePresent(
                 Check.NAME,
                 names.key(entry.kind(), entry.name()),

@@ -20,8 +20,14 @@ import java.util.Optional;
  */
 public record Receipt(
         Optional<Checkpoint> checkpoint, List<Step> steps, List<BlockHeader> descent, Claim claim, Hash seal) {
-    /** Maximum length of an encoded receipt, in bytes. */
+    /** Maximum length of an encoded receipt whose claim has no parts, in bytes. */
     public static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /** The same with parts: there is room for {@link #MAX_PARTS} of over 4 KiB each, with their proofs. */
+    public static final int MAX_BYTES_WITH_PARTS = MAX_BYTES + 6 * 1024 * 1024;
+
+    /** Maximum number of the parts of an entry. */
+    public static final int MAX_PARTS = 1_024;
 
     public static final int MAX_STEPS = 1_024;
 
@@ -67,16 +73,28 @@ public record Receipt(
      * @param kind the application's name for this type of entry, such as {@code decision}
      * @param name the entry's name within its kind, such as a decision's topic
      * @param value the entry's bytes; empty if the claim is that there is no entry
+     * @param parts the entries of the same state that it refers to, directly or not, breadth first: a decision's votes
      */
-    public record Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof) implements Claim {
+    public record Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof, List<Entry> parts) implements Claim {
         /**
-         * Checks the length of the value.
-         *
-         * @throws IllegalArgumentException if it is too long
+         * Checks the sizes.
+ *
+ * @throws IllegalArgumentException if the value is too long, or the parts are too many, absent or nested
          */
         public Entry {
             require(value.map(bytes -> bytes.length).orElse(0) <= MAX_CONTENT_BYTES, "the value is too long");
-        }
+require(parts.size() <= MAX_PARTS, "an entry has at most " + MAX_PARTS + " parts");
+require(parts.stream().allMatch(part -> part.value.isPresent() && part.parts.isEmpty()), "a part has a value, and no parts");
+parts = List.copyOf(parts);
+}
+
+public Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof) {
+this(kind, name, value, proof, List.of());
+}
+
+public Entry withParts(List<Entry> others) {
+return new Entry(kind, name, value, proof, others);
+}
     }
 
     /**
@@ -128,7 +146,12 @@ public record Receipt(
         return descent.isEmpty() ? last().header() : descent.get(0);
     }
 
-    /** A copy with another seal. */
+    /** The length that the encoding of this receipt must not exceed. */
+public int maxBytes() {
+return claim instanceof Entry entry && !entry.parts().isEmpty() ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
+}
+
+/** A copy with another seal. */
     public Receipt sealed(Hash other) {
         return new Receipt(checkpoint, steps, descent, claim, other);
     }

@@ -60,7 +60,7 @@ final class ReceiptMethods {
             errors = {ErrorCode.NOT_FOUND, ErrorCode.STALE},
             scope = Scope.READ)
     @Doc("A receipt that verifies offline against the genesis file. It proves the current state or the"
-            + " absence of a decision or key, the result of a final transaction or, given its expiry, that a"
+            + " absence of a decision (with its electors and votes) or key, the result of a final transaction or, given its expiry, that a"
             + " transaction never executed. Specify exactly one of decision, key and tx.")
     CompletableFuture<RpcAnswer<ReceiptForm>> receipt(
             @Doc("the decision's topic") @Values(min = 1, max = 256) Optional<String> decision,
@@ -102,11 +102,11 @@ final class ReceiptMethods {
         }
         String kind = key.isPresent() ? table.orElse(LedgerEntries.KEY) : LedgerEntries.DECISION;
         String name = key.or(() -> decision).orElseThrow();
-        StateKey stateKey = key(kind, name);
+        var unused = key(kind, name);
         return reads.read(
                 options,
                 call.caller(),
-                limited((state, asOf) -> build(state.height(), entry(kind, name, stateKey, state), from)));
+                limited((state, asOf) -> build(state.height(), entries.claim(kind, name, state), from)));
     }
 
     private StateReads.Query<ReceiptForm> limited(StateReads.Query<Receipt> receipt) {
@@ -164,13 +164,13 @@ final class ReceiptMethods {
         }
     }
 
-    private static Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
+    private Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
             throws RpcException {
         Absence absence = new ChainQueries(state).absence(id, expiry);
         if (!(absence instanceof Absence.Proven shown)) {
             throw notProvable(id, absence);
         }
-        Receipt.Entry executed = entry(LedgerEntries.EXECUTED, "", ChainQueries.executedKey(), state);
+        Receipt.Entry executed = entries.claim(LedgerEntries.EXECUTED, "", state);
         return new Receipt.Unexecuted(id, expiry, executed, shown.gaps());
     }
 
@@ -190,10 +190,6 @@ final class ReceiptMethods {
                 .with("code", code)
                 .with("txId", id.toString())
                 .asException();
-    }
-
-    private static Receipt.Entry entry(String kind, String name, StateKey key, StateSnapshot state) {
-        return new Receipt.Entry(kind, name, state.get(key), new ChainQueries(state).prove(key));
     }
 
     private StateKey key(String kind, String name) throws RpcException {

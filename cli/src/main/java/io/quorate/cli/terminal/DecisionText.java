@@ -1,10 +1,10 @@
-package io.quorate.cli.decisions;
+package io.quorate.cli.terminal;
 
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
-import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.terminal.Terminal;
+
+
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Prints a decision as text: rules, votes, tally and result. */
-final class DecisionText {
+public final class DecisionText {
     private DecisionText() {}
 
-    static void print(DecisionJson decision, Terminal terminal) {
+    public static void print(DecisionJson decision, Terminal terminal) {
         RulesJson rules = decision.opened().rules();
         line(terminal, "decision", Quoted.of(decision.opened().topic()));
         line(terminal, "status", status(decision));
@@ -30,7 +30,7 @@ final class DecisionText {
                 "opened",
                 "in block " + decision.opened().openedHeight() + " by "
                         + decision.opened().opener());
-        if (decision.tally().isPresent()) {
+        if (decision.tally().isPresent() && !decision.ended().pruned()) {
             line(terminal, "tally", tally(decision));
         }
         if (decision.ended().pruned()) {
@@ -44,10 +44,10 @@ final class DecisionText {
                         "commit",
                         String.format(
                                 Locale.ROOT,
-                                "%-20s %-20s block %s, transaction %s",
+                                "%-20s %-20s block %s, key %s, transaction %s",
                                 commit.instanceId(),
                                 commit.revealed() ? "revealed" : "sealed",
-                                commit.height(),
+                                commit.height(), commit.key().toHex(),
                                 commit.txId())));
         decision.page()
                 .votes()
@@ -57,11 +57,11 @@ final class DecisionText {
                         "vote",
                         String.format(
                                 Locale.ROOT,
-                                "%-20s %-20s %sblock %s, transaction %s",
+                                "%-20s %-20s %sblock %s, key %s, transaction %s",
                                 vote.instanceId(),
                                 Quoted.of(vote.value()),
                                 vote.weight() == 1 ? "" : "weight " + vote.weight() + ", ",
-                                vote.height(),
+                                vote.height(), vote.key().toHex(),
                                 vote.txId())));
         if (decision.page().nextOffset().isPresent()) {
             line(terminal, "more", more(decision));
@@ -151,7 +151,7 @@ final class DecisionText {
     }
 
     private static String time(Optional<BlockTime> deadline) {
-        return Instant.ofEpochMilli(RpcClient.required(deadline).millis()).toString();
+        return deadline.map(time -> Instant.ofEpochMilli(time.millis()).toString()).orElse("unknown");
     }
 
     private static String tally(DecisionJson decision) {

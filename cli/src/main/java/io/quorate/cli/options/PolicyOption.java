@@ -1,0 +1,56 @@
+package io.quorate.cli.options;
+
+import io.quorate.client.Policy;
+import io.quorate.client.PolicyVerifier;
+import io.quorate.crypto.file.SmallFile;
+import io.quorate.node.config.FileErrors;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Genesis;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The option of the commands that open or check a decision by a policy: see verifying.md, Policies. */
+public final class PolicyOption {
+    @Option(
+            names = "--policy",
+            paramLabel = "FILE",
+            description = "A JSON file with the chain id, the electors and the rule that an approval needs: see verifying.md.")
+    private Optional<Path> file = Optional.empty();
+
+    public boolean isGiven() {
+        return file.isPresent();
+    }
+
+    /** The policy, if the option was given. */
+    public Optional<Policy> read() {
+        return file.map(path -> OperatorException.check("--policy " + path + ": ", () -> Policy.parse(bytes(path))));
+    }
+
+    /** The same, with the block of {@code --trusted} if that was given. */
+    public Optional<Policy> read(TrustedOption trusted) {
+        return read().map(policy -> trusted.pin().map(pin -> trusting(policy, pin)).orElse(policy));
+    }
+
+    private static Policy trusting(Policy policy, Pin pin) {
+        if (policy.trusted().filter(own -> !own.equals(pin)).isPresent()) {
+            throw OperatorException.usage("--trusted differs from the policy's trusted block: give only one of them");
+        }
+        return policy.trusting(pin);
+    }
+
+    /** @throws OperatorException if the policy does not fit the chain */
+    public static PolicyVerifier verifier(Policy policy, Genesis genesis) {
+        return OperatorException.check("--policy: ", () -> new PolicyVerifier(genesis, policy));
+    }
+
+    private static byte[] bytes(Path path) {
+        try {
+            return SmallFile.read(path, Policy.MAX_BYTES);
+        } catch (IOException e) {
+            throw OperatorException.usage("--policy: cannot read " + path + ": " + FileErrors.reason(e));
+        }
+    }
+}

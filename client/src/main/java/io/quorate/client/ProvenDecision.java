@@ -1,0 +1,36 @@
+package io.quorate.client;
+
+import io.quorate.api.receipt.LedgerEntries;
+import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.LedgerQueries.DecisionView;
+import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Receipt;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the decision that a verified receipt proves: opener, rules, electors, votes with their keys, and result. */
+public final class ProvenDecision {
+    private ProvenDecision() {}
+
+    /**
+     * The decision at the time of the receipt's block; empty if the receipt proves something else, or that there is none.
+     *
+     * @throws IllegalArgumentException if the decision has a format that this version does not know
+     */
+    public static Optional<DecisionView> of(Outcome.Proven proven) {
+        if (!(proven.claim() instanceof Receipt.Entry entry && entry.kind().equals(LedgerEntries.DECISION))) {
+            return Optional.empty();
+        }
+        LedgerEntries names = new LedgerEntries();
+        Map<StateKey, Optional<byte[]>> state = new HashMap<>();
+        Stream.concat(Stream.of(entry), entry.parts().stream())
+                .forEach(each -> state.put(names.key(each.kind(), each.name()).orElseThrow(), each.value()));
+        // An entry that the receipt lacks is unknown, not absent.
+        LedgerQueries queries = new LedgerQueries(key -> Optional.ofNullable(state.get(key))
+                .orElseThrow(() -> new IllegalArgumentException("the receipt lacks a part of the decision")));
+        return queries.decision(entry.name(), proven.under().time());
+    }
+}

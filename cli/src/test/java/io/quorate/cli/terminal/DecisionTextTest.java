@@ -1,4 +1,4 @@
-package io.quorate.cli.decisions;
+package io.quorate.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.cli.PartialAnswers;
-import io.quorate.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

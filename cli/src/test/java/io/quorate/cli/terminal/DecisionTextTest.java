@@ -56,7 +56,7 @@ class DecisionTextTest {
                 .contains(
                         "decision   \"budget\\nstatus     DECIDED\"",
                         "status     DECIDED: \"no\\\" (block 1)\"",
-                        "vote       a                    \"yes  block 7, transaction cd\\u202e\" block 5, transaction "
+                        "vote       a                    \"yes  block 7, transaction cd\\u202e\" block 5, key 00, transaction "
                                 + "ab".repeat(32));
     }
 

@@ -58,7 +58,7 @@ public final class Decisions {
 
     /** The listed electors in the order of their ids; none for an open electorate and after pruning. */
     public static List<Elector> electors(StateReader state, Decision decision) {
-        return decision.pruned() ? List.of() : storedElectors(state, decision);
+        return decision.pruned() || !decision.rules().isListed() ? List.of() : storedElectors(state, decision);
     }
 
     static List<Elector> storedElectors(StateReader state, Decision decision) {

@@ -659,6 +659,6 @@ refused(VERIFIER.verify(new byte[Receipt.MAX_BYTES_WITH_PARTS + 1], NO_PIN), Che
         refused(VERIFIER.verify(wrong, Optional.of(pin(1))), Check.CERTIFICATE);
         assertThat(Stream.of(Check.values()).map(Check::id))
                 .startsWith("form", "chain", "start", "order", "certificate", "set", "quorum", "trust", "signatures")
-                .endsWith("name", "proof", "seal");
+                .endsWith("name", "proof", "parts", "seal");
     }
 }

@@ -65,14 +65,16 @@ public final class OfflineVerifier {
     }
 
     /** No receipt in protobuf starts like this: where its first byte is a line feed, a length over 127 follows. */
-private static boolean isJson(byte[] bytes) {
-    for (byte next : bytes) {
-        if (" \t\r\n".indexOf(next) < 0) { return next == '{'; }
+    private static boolean isJson(byte[] bytes) {
+        for (byte next : bytes) {
+            if (" \t\r\n".indexOf(next) < 0) {
+                return next == '{';
+            }
+        }
+        return false;
     }
-    return false;
-}
 
-public Outcome verify(Receipt receipt, Optional<Pin> pin) {
+    public Outcome verify(Receipt receipt, Optional<Pin> pin) {
         return verifier.verify(receipt, pin);
     }
 

@@ -38,7 +38,9 @@ public record Policy(
     public static final int MAX_BYTES = 1 << 20;
 
     /** A key of an elector, or its address. */
-    public record ElectorKey(@Doc("an elector's full name") String elector, @Doc("its key or address") PublicKey key) {}
+    public record ElectorKey(
+            @Doc("an elector's full name") String elector,
+            @Doc("its key or address") PublicKey key) {}
 
     public Policy {
         if (electorate instanceof Electorate.Open) {
@@ -47,7 +49,8 @@ public record Policy(
         if (quorum == QuorumKind.PLURALITY) {
             throw new IllegalArgumentException("a plurality is no approval: one vote can win it");
         }
-        var unused = new OpenDecision("any", new DecisionRules(electorate, quorum, weighting, BallotRule.withoutDeadline()));
+        var unused =
+                new OpenDecision("any", new DecisionRules(electorate, quorum, weighting, BallotRule.withoutDeadline()));
         keys = List.copyOf(keys);
         List<String> electors = electorate.instances();
         for (ElectorKey pinned : keys) {
@@ -99,21 +102,38 @@ public record Policy(
 
     private record Form(
             @Doc("the chain id") ChainId chain,
-            @Doc("full names") @Values(min = 1, max = Electorate.MAX_SIZE) Optional<List<String>> electors,
-            @Doc("groups of full names") @Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES) Optional<List<Group>> groups,
-            @Doc("the rule") @Values(oneOf = {"majority", "supermajority", "groups"}) String quorum,
-            @Doc("default: equal") @Values(oneOf = {"equal", "stake", "effective"}) Optional<String> weighting,
-            @Doc("groups that a value needs; default: all") @Values(min = 1) Optional<Integer> minGroups,
-            @Doc("votes that make a group count; default: 1") @Values(min = 1) Optional<Integer> perGroup,
+
+            @Doc("full names") @Values(min = 1, max = Electorate.MAX_SIZE)
+            Optional<List<String>> electors,
+
+            @Doc("groups of full names") @Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES)
+            Optional<List<Group>> groups,
+
+            @Doc("the rule") @Values(oneOf = {"majority", "supermajority", "groups"})
+            String quorum,
+
+            @Doc("default: equal") @Values(oneOf = {"equal", "stake", "effective"})
+            Optional<String> weighting,
+
+            @Doc("groups that a value needs; default: all") @Values(min = 1)
+            Optional<Integer> minGroups,
+
+            @Doc("votes that make a group count; default: 1") @Values(min = 1)
+            Optional<Integer> perGroup,
+
             @Doc("the opener's key or address") Optional<PublicKey> opener,
-            @Doc("keys of electors") @Values(min = 1, max = 4 * Electorate.MAX_SIZE) Optional<List<ElectorKey>> keys,
+
+            @Doc("keys of electors") @Values(min = 1, max = 4 * Electorate.MAX_SIZE)
+            Optional<List<ElectorKey>> keys,
+
             @Doc("HEIGHT:ID") Optional<String> trusted) {
         Electorate electorate() {
             if (electors.isPresent() == groups.isPresent()) {
                 throw new IllegalArgumentException("specify either electors or groups");
             }
             if (groups.isPresent()) {
-                List<List<String>> all = groups.get().stream().map(Group::electors).toList();
+                List<List<String>> all =
+                        groups.get().stream().map(Group::electors).toList();
                 return new Electorate.Grouped(all, minGroups.orElse(all.size()), perGroup.orElse(1));
             }
             if (minGroups.isPresent() || perGroup.isPresent()) {
@@ -123,5 +143,7 @@ public record Policy(
         }
     }
 
-    private record Group(@Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES) List<String> electors) {}
+    private record Group(
+            @Values(min = 1, max = Electorate.Grouped.MAX_INSTANCES)
+            List<String> electors) {}
 }

@@ -19,10 +19,16 @@ public final class PolicyVerifier {
     private final OfflineVerifier receipts;
     private final Policy policy;
 
-    /** @throws IllegalArgumentException if the policy is for another chain */
+    /**
+     * Creates the verifier of a policy.
+     *
+     * @throws IllegalArgumentException if the policy is for another chain
+     */
     public PolicyVerifier(Genesis genesis, Policy policy) {
         if (!policy.chain().equals(genesis.chain())) {
-            throw new IllegalArgumentException("the policy is for chain " + policy.chain().hash().toHex() + ", but the genesis is of chain " + genesis.chain().hash().toHex());
+            throw new IllegalArgumentException(
+                    "the policy is for chain " + policy.chain().hash().toHex() + ", but the genesis is of chain "
+                            + genesis.chain().hash().toHex());
         }
         this.receipts = new OfflineVerifier(genesis);
         this.policy = policy;
@@ -53,7 +59,10 @@ public final class PolicyVerifier {
         try {
             decision = ProvenDecision.of(proof);
         } catch (IllegalArgumentException e) {
-            return new Approval.NotMet(proof, Demand.TOPIC, "this version cannot read the decision " + Quoted.of(topic) + ": update quorate");
+            return new Approval.NotMet(
+                    proof,
+                    Demand.TOPIC,
+                    "this version cannot read the decision " + Quoted.of(topic) + ": update quorate");
         }
         if (decision.isEmpty()) {
             return new Approval.NotMet(proof, Demand.TOPIC, "there is no decision " + Quoted.of(topic));
@@ -65,18 +74,26 @@ public final class PolicyVerifier {
     private Optional<Approval> opening(Outcome.Proven proof, DecisionView decision) {
         Rules rules = decision.rules();
         if (!rules.hasElectorate(policy.electorate())) {
-            return Optional.of(new Approval.NotMet(proof, Demand.ELECTORS, rules.isListed()
+            return Optional.of(new Approval.NotMet(
+                    proof,
+                    Demand.ELECTORS,
+                    rules.isListed()
                             ? "its electors, groups or thresholds are not the policy's"
                             : "it has no list of electors: the first " + rules.totalInstances() + " to vote decide"));
         }
         if (rules.quorum() != policy.quorum() || rules.weighting() != policy.weighting()) {
-            return Optional.of(new Approval.NotMet(proof, Demand.RULE, "its rule is " + word(rules.quorum()) + " with " + word(rules.weighting()) + " weights, not " + word(policy.quorum()) + " with " + word(policy.weighting()) + " weights"));
+            return Optional.of(new Approval.NotMet(
+                    proof,
+                    Demand.RULE,
+                    "its rule is " + word(rules.quorum()) + " with " + word(rules.weighting()) + " weights, not "
+                            + word(policy.quorum()) + " with " + word(policy.weighting()) + " weights"));
         }
         PublicKey opener = decision.opening().opener().address();
         return policy.opener()
                 .map(PublicKey::address)
                 .filter(demanded -> !demanded.equals(opener))
-                .map(demanded -> new Approval.NotMet(proof, Demand.OPENER, "it was opened by " + opener.toHex() + ", not by " + demanded.toHex()));
+                .map(demanded -> new Approval.NotMet(
+                        proof, Demand.OPENER, "it was opened by " + opener.toHex() + ", not by " + demanded.toHex()));
     }
 
     private Approval result(Outcome.Proven proof, DecisionView decision, String expected) {
@@ -84,18 +101,28 @@ public final class PolicyVerifier {
             return new Approval.NotMet(proof, Demand.CLOSED, "it is still " + decision.status());
         }
         if (!decision.result().equals(Optional.of(expected))) {
-            return new Approval.NotMet(proof, Demand.RESULT, decision.result()
+            return new Approval.NotMet(
+                    proof,
+                    Demand.RESULT,
+                    decision.result()
                             .map(value -> "it is decided: " + Quoted.of(value) + ", not " + Quoted.of(expected))
                             .orElseGet(() -> "it closed without a result: " + decision.status()));
         }
         if (decision.pruned() && !policy.keys().isEmpty()) {
-            return new Approval.NotMet(proof, Demand.KEYS, "its votes were pruned, so their keys cannot be checked: use a receipt from before the pruning");
+            return new Approval.NotMet(
+                    proof,
+                    Demand.KEYS,
+                    "its votes were pruned, so their keys cannot be checked: use a receipt from before the pruning");
         }
         // Votes for other values add nothing to the result, so a wrong key among them is no veto.
         return decision.votes().stream()
                 .filter(vote -> vote.value().equals(expected) && !policy.accepts(vote.instance(), vote.key()))
                 .findFirst()
-                .<Approval>map(vote -> new Approval.NotMet(proof, Demand.KEYS, vote.instance() + " voted with the key " + vote.key().toHex() + ", which the policy does not name for it"))
+                .<Approval>map(vote -> new Approval.NotMet(
+                        proof,
+                        Demand.KEYS,
+                        vote.instance() + " voted with the key " + vote.key().toHex()
+                                + ", which the policy does not name for it"))
                 .orElseGet(() -> new Approval.Approved(proof, decision));
     }
 

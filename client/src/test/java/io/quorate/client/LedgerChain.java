@@ -128,9 +128,11 @@ final class LedgerChain {
     }
 
     /** Adds an empty block this much later. */
-void pause(Duration later) { block(later, List.of()); }
+    void pause(Duration later) {
+        block(later, List.of());
+    }
 
-/** Adds a block that ends the epoch. */
+    /** Adds a block that ends the epoch. */
     void endEpoch() {
         block(EPOCH, List.of());
     }
@@ -222,11 +224,8 @@ void pause(Duration later) { block(later, List.of()); }
 
     Receipt receipt(String kind, String name, Optional<Height> from) {
         try (StateSnapshot snapshot = store.snapshot()) {
-            
-            return build(
-                    snapshot.height(),
-                    new LedgerEntries().claim(kind, name, snapshot),
-                    from);
+
+            return build(snapshot.height(), new LedgerEntries().claim(kind, name, snapshot), from);
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorate.chain.module.Operation;
 import io.quorate.client.Approval.Demand;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries.DecisionView;
@@ -31,11 +32,10 @@ import io.quorate.protocol.codec.StoredForms;
 import io.quorate.protocol.receipt.Check;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionResult;
-import io.quorate.protocol.types.Bytes;
-import io.quorate.crypto.keystore.DevelopmentKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,8 @@ class PolicyTest {
     }
 
     private static Signer signer(String name) {
-        return SignatureSchemes.ed25519().signer(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());
+        return SignatureSchemes.ed25519()
+                .signer(Sha256.hash(name.getBytes(StandardCharsets.UTF_8)).toBytes());
     }
 
     private static String key(String name) {
@@ -153,15 +154,30 @@ class PolicyTest {
         assertThat(decision.opening().opener()).isEqualTo(signer("ci").publicKey());
         assertThat(decision.electors()).extracting(Elector::instance).containsExactly("ann", "ben", "cleo");
         assertThat(decision.votes()).extracting(Ballot::value).containsExactly("approve", "reject", "approve");
-        assertThat(decision.votes()).extracting(vote -> vote.key().toHex()).containsExactly(key("ann"), key("ben"), key("cleo"));
+        assertThat(decision.votes())
+                .extracting(vote -> vote.key().toHex())
+                .containsExactly(key("ann"), key("ben"), key("cleo"));
     }
 
     @Test
     void aFreshKeyWithFourInstancesOfItsOwnApprovesNothing() {
         List<String> own = List.of("a", "b", "c", "d");
-        send("fresh", new RegisterInstance("a"), new RegisterInstance("b"), new RegisterInstance("c"), new RegisterInstance("d"),
-                new OpenDecision(TOPIC, new DecisionRules(new Electorate.Listed(own), QuorumKind.MAJORITY, Weighting.EQUAL, BallotRule.withoutDeadline())),
-                vote("a", "approve"), vote("b", "approve"), vote("c", "approve"));
+        send(
+                "fresh",
+                new RegisterInstance("a"),
+                new RegisterInstance("b"),
+                new RegisterInstance("c"),
+                new RegisterInstance("d"),
+                new OpenDecision(
+                        TOPIC,
+                        new DecisionRules(
+                                new Electorate.Listed(own),
+                                QuorumKind.MAJORITY,
+                                Weighting.EQUAL,
+                                BallotRule.withoutDeadline())),
+                vote("a", "approve"),
+                vote("b", "approve"),
+                vote("c", "approve"));
 
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.ELECTORS);
     }
@@ -175,7 +191,15 @@ class PolicyTest {
 
     @Test
     void aPluralityOfTheRightElectorsIsNoApproval() {
-        send("ci", new OpenDecision(TOPIC, new DecisionRules(policy(THREE).electorate(), QuorumKind.PLURALITY, Weighting.EQUAL, BallotRule.withoutDeadline())));
+        send(
+                "ci",
+                new OpenDecision(
+                        TOPIC,
+                        new DecisionRules(
+                                policy(THREE).electorate(),
+                                QuorumKind.PLURALITY,
+                                Weighting.EQUAL,
+                                BallotRule.withoutDeadline())));
         votes("ann=approve ben=reject");
 
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.RULE);
@@ -203,7 +227,8 @@ class PolicyTest {
 
         approved("'groups': [['cleo'], ['ben', 'ann']], 'quorum': 'groups', 'minGroups': 1", receipt());
         assertThat(unmet(GROUPS, receipt())).isEqualTo(Demand.ELECTORS);
-        assertThat(unmet("'groups': [['ann'], ['ben', 'cleo']], 'quorum': 'groups', 'minGroups': 1", receipt())).isEqualTo(Demand.ELECTORS);
+        assertThat(unmet("'groups': [['ann'], ['ben', 'cleo']], 'quorum': 'groups', 'minGroups': 1", receipt()))
+                .isEqualTo(Demand.ELECTORS);
     }
 
     @Test
@@ -217,7 +242,9 @@ class PolicyTest {
         votes("ann=reject ben=reject");
 
         assertThat(unmet(THREE, chain.receipt("decision", "lunch"))).isEqualTo(Demand.TOPIC);
-        assertThat(unmet(THREE, chain.receipt("quorum/decisions", TOPIC))).as("the record without its votes").isEqualTo(Demand.TOPIC);
+        assertThat(unmet(THREE, chain.receipt("quorum/decisions", TOPIC)))
+                .as("the record without its votes")
+                .isEqualTo(Demand.TOPIC);
         assertThat(unmet(THREE, receipt())).isEqualTo(Demand.RESULT);
     }
 
@@ -237,7 +264,8 @@ class PolicyTest {
 
         approved(THREE + ", 'keys': [" + pin("ann", "former") + ", " + pin("ann", "ann") + "]", receipt());
         approved(THREE + ", 'keys': [" + pin("ben", "other") + "]", receipt());
-        assertThat(unmet(THREE + ", 'keys': [" + pin("ann", "ann") + ", " + pin("cleo", "ann") + "]", receipt())).isEqualTo(Demand.KEYS);
+        assertThat(unmet(THREE + ", 'keys': [" + pin("ann", "ann") + ", " + pin("cleo", "ann") + "]", receipt()))
+                .isEqualTo(Demand.KEYS);
     }
 
     @Test
@@ -254,7 +282,8 @@ class PolicyTest {
         assertThat(unmet(pinned, receipt())).isEqualTo(Demand.KEYS);
         assertThat(refused(pinned, with(receipt(), parts(earlier)))).isEqualTo(Check.PARTS);
         approved(pinned, earlier);
-        assertThat(chain.block(chain.transaction(signer("ann"), vote("ann", "reject")))).hasOnlyElementsOfType(TransactionResult.Failed.class);
+        assertThat(chain.block(chain.transaction(signer("ann"), vote("ann", "reject"))))
+                .hasOnlyElementsOfType(TransactionResult.Failed.class);
     }
 
     @Test
@@ -270,9 +299,15 @@ class PolicyTest {
     @Test
     void aSecretBallotApprovesOnlyOnceItIsTallied() {
         BlockTime commits = receipt().proven().time().plus(Duration.ofSeconds(10));
-        send("ci", new OpenDecision(TOPIC, policy(THREE).rules(new BallotRule.Secret(commits, commits.plus(Duration.ofMinutes(1))))));
+        send(
+                "ci",
+                new OpenDecision(
+                        TOPIC,
+                        policy(THREE).rules(new BallotRule.Secret(commits, commits.plus(Duration.ofMinutes(1))))));
         for (String name : List.of("ann", "ben", "cleo")) {
-            send(name, new CommitBallot(name, TOPIC, Commitment.of(chain.genesis.chain(), TOPIC, name, "approve", NONCE)));
+            send(
+                    name,
+                    new CommitBallot(name, TOPIC, Commitment.of(chain.genesis.chain(), TOPIC, name, "approve", NONCE)));
         }
         chain.endEpoch();
         for (String name : List.of("ben", "ann")) {
@@ -285,7 +320,8 @@ class PolicyTest {
 
         assertThat(decision.votes()).extracting(Ballot::instance).containsExactly("ann", "ben");
         assertThat(decision.sealedBallots()).hasSize(3);
-        assertThat(unmet(THREE + ", 'keys': [" + pin("ben", "other") + "]", receipt())).isEqualTo(Demand.KEYS);
+        assertThat(unmet(THREE + ", 'keys': [" + pin("ben", "other") + "]", receipt()))
+                .isEqualTo(Demand.KEYS);
     }
 
     @Test
@@ -297,7 +333,8 @@ class PolicyTest {
 
         approved(THREE, with(receipt, parts));
         for (String order : List.of("", "0", "123", "023", "013", "012", "0132", "01233")) {
-            List<Receipt.Entry> chosen = order.chars().mapToObj(digit -> parts.get(digit - '0')).toList();
+            List<Receipt.Entry> chosen =
+                    order.chars().mapToObj(digit -> parts.get(digit - '0')).toList();
             assertThat(refused(THREE, with(receipt, chosen))).as(order).isEqualTo(Check.PARTS);
         }
     }
@@ -311,7 +348,10 @@ class PolicyTest {
         Receipt.Entry electors = parts(receipt).get(0);
         Receipt.Entry own = parts(receipt).get(1);
         Receipt.Entry foreign = parts(chain.receipt("decision", "lunch")).get(0);
-        byte[] changed = QuorumProto.Ballot.parseFrom(own.value().orElseThrow()).toBuilder().setValue("approve").build().toByteArray();
+        byte[] changed = QuorumProto.Ballot.parseFrom(own.value().orElseThrow()).toBuilder()
+                .setValue("approve")
+                .build()
+                .toByteArray();
 
         assertThat(refused(THREE, with(receipt, List.of(electors, foreign)))).isEqualTo(Check.PARTS);
         for (Receipt.Entry forged : List.of(
@@ -336,7 +376,9 @@ class PolicyTest {
     void aPolicyIsForOneChain() {
         LedgerChain other = new LedgerChain(DevelopmentKeys.ALICE);
 
-        assertThatIllegalArgumentException().isThrownBy(() -> new PolicyVerifier(other.genesis, policy(THREE))).withMessageContaining("is for chain");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new PolicyVerifier(other.genesis, policy(THREE)))
+                .withMessageContaining("is for chain");
     }
 
     @ParameterizedTest
@@ -359,23 +401,42 @@ class PolicyTest {
 
     @Test
     void aKeyForAMisspeltElectorIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> policy(THREE + ", 'keys': [" + pin("anne", "ann") + "]")).withMessageContaining("not an elector");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> policy(THREE + ", 'keys': [" + pin("anne", "ann") + "]"))
+                .withMessageContaining("not an elector");
     }
 
     /** Otherwise electors could vote so that no receipt exists. */
     @Test
     @Tag("full")
     void theLargestDecisionHasAReceipt() {
-        List<String> ids = IntStream.range(0, Electorate.MAX_SIZE).mapToObj(number -> "i" + number).toList();
+        List<String> ids = IntStream.range(0, Electorate.MAX_SIZE)
+                .mapToObj(number -> "i" + number)
+                .toList();
         for (int from = 0; from < ids.size(); from += 250) {
-            send("many", ids.subList(from, from + 250).stream().map(RegisterInstance::new).toArray(Operation[]::new));
+            send(
+                    "many",
+                    ids.subList(from, from + 250).stream()
+                            .map(RegisterInstance::new)
+                            .toArray(Operation[]::new));
         }
-        Policy policy = new Policy(chain.genesis.chain(), new Electorate.Listed(ids), QuorumKind.MAJORITY, Weighting.EQUAL, Optional.empty(), List.of(), Optional.empty());
+        Policy policy = new Policy(
+                chain.genesis.chain(),
+                new Electorate.Listed(ids),
+                QuorumKind.MAJORITY,
+                Weighting.EQUAL,
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
         send("ci", new OpenDecision(TOPIC, policy.rules(BallotRule.withoutDeadline())));
         String yes = "y".repeat(QuorumOperation.MAX_VOTE_BYTES);
         String no = "n".repeat(QuorumOperation.MAX_VOTE_BYTES);
         for (int from = 0; from < ids.size(); from += 10) {
-            send("many", IntStream.range(from, from + 10).mapToObj(at -> vote(ids.get(at), at < 499 ? no : yes)).toArray(Operation[]::new));
+            send(
+                    "many",
+                    IntStream.range(from, from + 10)
+                            .mapToObj(at -> vote(ids.get(at), at < 499 ? no : yes))
+                            .toArray(Operation[]::new));
         }
         Receipt receipt = receipt();
         PolicyVerifier verifier = new PolicyVerifier(chain.genesis, policy);

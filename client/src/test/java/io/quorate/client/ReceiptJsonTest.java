@@ -1,13 +1,11 @@
 package io.quorate.client;
 
-import java.util.Collections;
-import java.util.ArrayList;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.api.json.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.crypto.hash.Hash;
@@ -25,7 +23,8 @@ import io.quorate.protocol.types.Receipt;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -211,28 +210,42 @@ class ReceiptJsonTest {
 
     @Test
     void aReformattedReceiptIsProven() {
-for (Receipt receipt : all()) {
-String json = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
-for (String other : List.of(json.strip(), "\n " + json + "\n", json.replace("\n", "\r\n"), json.replace("  ", "\t"), json.replace("\u00e4", "\\u00e4"), reversed(ReceiptJson.tree(receipt)).toString())) {
-assertThat(verify(other.getBytes(StandardCharsets.UTF_8))).as(other).isInstanceOf(Outcome.Proven.class);
-} } }
+        for (Receipt receipt : all()) {
+            String json = new String(ReceiptJson.write(receipt), StandardCharsets.UTF_8);
+            for (String other : List.of(
+                    json.strip(),
+                    "\n " + json + "\n",
+                    json.replace("\n", "\r\n"),
+                    json.replace("  ", "\t"),
+                    json.replace("\u00e4", "\\u00e4"),
+                    reversed(ReceiptJson.tree(receipt)).toString())) {
+                assertThat(verify(other.getBytes(StandardCharsets.UTF_8)))
+                        .as(other)
+                        .isInstanceOf(Outcome.Proven.class);
+            }
+        }
+    }
 
-/** The same JSON, with the members of each object in reverse order. */
-private static JsonNode reversed(JsonNode json) {
-if (json.isArray()) { return Json.array().addAll(json.valueStream().map(ReceiptJsonTest::reversed).toList()); }
-if (!json.isObject()) { return json; }
-List<Map.Entry<String, JsonNode>> members = new ArrayList<>(json.properties());
-Collections.reverse(members);
-ObjectNode out = Json.object();
-members.forEach(member -> out.set(member.getKey(), reversed(member.getValue())));
-return out;
-}
+    /** The same JSON, with the members of each object in reverse order. */
+    private static JsonNode reversed(JsonNode json) {
+        if (json.isArray()) {
+            return Json.array()
+                    .addAll(json.valueStream().map(ReceiptJsonTest::reversed).toList());
+        }
+        if (!json.isObject()) {
+            return json;
+        }
+        List<Map.Entry<String, JsonNode>> members = new ArrayList<>(json.properties());
+        Collections.reverse(members);
+        ObjectNode out = Json.object();
+        members.forEach(member -> out.set(member.getKey(), reversed(member.getValue())));
+        return out;
+    }
 
-@Test
-void otherSpellingsOfItsValuesAreRefused() {
+    @Test
+    void otherSpellingsOfItsValuesAreRefused() {
         String json = new String(ReceiptJson.write(inclusion), StandardCharsets.UTF_8);
         for (String other : List.of(
-                
                 json.replaceFirst("\"height\": (\\d+)", "\"height\": $1.0"),
                 json.replaceFirst("\"power\": \"1", "\"power\": \"01"),
                 json.replaceFirst("\"seal\": \"([0-9a-f]*)\"", "\"seal\": \"$1\",\n  \"more\": 1"),
@@ -273,10 +286,14 @@ void otherSpellingsOfItsValuesAreRefused() {
     }
 
     private static boolean isSameJson(byte[] original, byte[] changed) {
-try { return Json.read(original).equals(Json.read(changed)); } catch (IllegalArgumentException e) { return false; }
-}
+        try {
+            return Json.read(original).equals(Json.read(changed));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
 
-/** Removes or repeats a part, or replaces it by a JSON token. */
+    /** Removes or repeats a part, or replaces it by a JSON token. */
     private static byte[] changed(byte[] bytes, SplittableRandom random) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         int at = random.nextInt(text.length());

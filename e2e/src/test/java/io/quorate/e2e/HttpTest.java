@@ -332,14 +332,16 @@ class HttpTest {
         register(ALICE, "gate-1");
         register(ALICE, "gate-2");
         at(ALICE).result("system.quorum.vote", vote("gate-1", "gated", "go"));
-        assertThat(command("gate gated --any-rules --expect go --timeout 0s").status()).isEqualTo(3);
+        assertThat(command("gate gated --any-rules --expect go --timeout 0s").status())
+                .isEqualTo(3);
 
         at(ALICE).result("system.quorum.vote", vote("gate-2", "gated", "go"));
 
         CommandResult passed = command("gate gated --any-rules --expect go --timeout 1m");
         assertThat(passed.status()).isZero();
         assertThat(passed.out()).contains("gate-1", "gate-2");
-        assertThat(command("gate gated --any-rules --expect stop --timeout 1m").status()).isEqualTo(1);
+        assertThat(command("gate gated --any-rules --expect stop --timeout 1m").status())
+                .isEqualTo(1);
     }
 
     @Test

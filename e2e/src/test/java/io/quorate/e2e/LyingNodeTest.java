@@ -1,6 +1,5 @@
 package io.quorate.e2e;
 
-import java.nio.file.Files;
 import static io.quorate.crypto.keystore.DevelopmentKeys.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +23,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Transaction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,7 +189,9 @@ class LyingNodeTest {
                         "{\"result\":" + PartialAnswers.complete(invented, LedgerAnswers.State.class) + "}");
         for (String each : List.of(topic, name("unopened"))) {
             CommandResult gate = CommandResult.of(
-                    "gate", each, "--any-rules",
+                    "gate",
+                    each,
+                    "--any-rules",
                     "--expect",
                     "yes",
                     "--timeout",
@@ -206,75 +208,108 @@ class LyingNodeTest {
     }
 
     /** The case of verifying.md, Policies: one key opens a topic for its own instance, and a node names others. */
-@Test
-void aSelfApprovalPassesNoPolicyWhoeverTheNodeNamesAsVoters() throws Exception {
-String own = name("own");
-String topic = name("topic");
-Path policy = policy("real-approver");
-succeeds("register", own);
-succeeds("open", topic, "--instances", own);
-assertThat(gate(topic, "--policy", policy.toString()).status()).as("it does not wait for the end").isEqualTo(1);
-succeeds("vote", "--instance", own, "--decision", topic, "--value", "yes");
-byzantine().change("system.get_state", result -> {
-    in(result, "/decision/votes/0").put("instanceId", "real-approver");
-    return result;
-});
+    @Test
+    void aSelfApprovalPassesNoPolicyWhoeverTheNodeNamesAsVoters() throws Exception {
+        String own = name("own");
+        String topic = name("topic");
+        Path policy = policy("real-approver");
+        succeeds("register", own);
+        succeeds("open", topic, "--instances", own);
+        assertThat(gate(topic, "--policy", policy.toString()).status())
+                .as("it does not wait for the end")
+                .isEqualTo(1);
+        succeeds("vote", "--instance", own, "--decision", topic, "--value", "yes");
+        byzantine().change("system.get_state", result -> {
+            in(result, "/decision/votes/0").put("instanceId", "real-approver");
+            return result;
+        });
 
-CommandResult strict = gate(topic, "--policy", policy.toString());
-CommandResult lenient = gate(topic, "--any-rules");
+        CommandResult strict = gate(topic, "--policy", policy.toString());
+        CommandResult lenient = gate(topic, "--any-rules");
 
-assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
-assertThat(strict.out()).startsWith("NOT PASSED").contains("does not meet the policy", own).doesNotContain("real-approver");
-assertThat(lenient.status()).as(lenient.toString()).isZero();
-assertThat(lenient.out()).contains("not checked", own).doesNotContain("real-approver");
-assertThat(gate(topic).status()).as("neither option").isEqualTo(2);
-}
+        assertThat(strict.status()).as(strict.toString()).isEqualTo(1);
+        assertThat(strict.out())
+                .startsWith("NOT PASSED")
+                .contains("does not meet the policy", own)
+                .doesNotContain("real-approver");
+        assertThat(lenient.status()).as(lenient.toString()).isZero();
+        assertThat(lenient.out()).contains("not checked", own).doesNotContain("real-approver");
+        assertThat(gate(topic).status()).as("neither option").isEqualTo(2);
+    }
 
-@Test
-void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
-String instance = name("approver");
-String topic = name("topic");
-String policy = policy(instance).toString();
-String receipt = directory.resolve(topic + ".json").toString();
-succeeds("register", instance);
-succeeds("open", topic, "--policy", policy);
-assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
-succeeds("vote", "--instance", instance, "--decision", topic, "--value", "yes");
-String key = SharedNodes.dev().client().result("system.get_state", Map.of("instanceId", instance)).at("/instance/publicKey").asText();
+    @Test
+    void aGatePassesOnlyWithAllVotesAndVerifyShowsThem() throws Exception {
+        String instance = name("approver");
+        String topic = name("topic");
+        String policy = policy(instance).toString();
+        String receipt = directory.resolve(topic + ".json").toString();
+        succeeds("register", instance);
+        succeeds("open", topic, "--policy", policy);
+        assertThat(gate(topic, "--policy", policy).status()).as("still open").isEqualTo(3);
+        succeeds("vote", "--instance", instance, "--decision", topic, "--value", "yes");
+        String key = SharedNodes.dev()
+                .client()
+                .result("system.get_state", Map.of("instanceId", instance))
+                .at("/instance/publicKey")
+                .asText();
 
-assertThat(gate(topic, "--policy", policy, "--receipt", receipt).status()).isZero();
-assertThat(CommandResult.of("verify", receipt, "--chain", "dev").out())
-        .contains("1 listed: " + instance, "majority: weight 1 of 1", " by " + key)
-        .containsPattern("vote +" + instance + " +\"yes\".* key " + key);
-for (String expected : List.of("yes", "no")) {
-    CommandResult verified = CommandResult.of("verify", receipt, "--chain", "dev", "--policy", policy, "--decision", topic, "--expect", expected, "--json");
-    assertThat(verified.status()).as(verified.toString()).isEqualTo(expected.equals("yes") ? 0 : 1);
-    assertThat(Rpc.JSON.readTree(verified.out()).path("approved").asText()).isEqualTo("" + expected.equals("yes"));
-}
+        assertThat(gate(topic, "--policy", policy, "--receipt", receipt).status())
+                .isZero();
+        assertThat(CommandResult.of("verify", receipt, "--chain", "dev").out())
+                .contains("1 listed: " + instance, "majority: weight 1 of 1", " by " + key)
+                .containsPattern("vote +" + instance + " +\"yes\".* key " + key);
+        for (String expected : List.of("yes", "no")) {
+            CommandResult verified = CommandResult.of(
+                    "verify",
+                    receipt,
+                    "--chain",
+                    "dev",
+                    "--policy",
+                    policy,
+                    "--decision",
+                    topic,
+                    "--expect",
+                    expected,
+                    "--json");
+            assertThat(verified.status()).as(verified.toString()).isEqualTo(expected.equals("yes") ? 0 : 1);
+            assertThat(Rpc.JSON.readTree(verified.out()).path("approved").asText())
+                    .isEqualTo("" + expected.equals("yes"));
+        }
 
-byzantine().change("chain.receipt", result -> {
-    in(result, "/claim").withArray("parts").remove(1);
-    return result;
-});
-CommandResult omitted = gate(topic, "--policy", policy);
-assertThat(omitted.status()).as(omitted.toString()).isEqualTo(4);
-assertThat(omitted.err()).contains("failed verification at check parts");
-}
+        byzantine().change("chain.receipt", result -> {
+            in(result, "/claim").withArray("parts").remove(1);
+            return result;
+        });
+        CommandResult omitted = gate(topic, "--policy", policy);
+        assertThat(omitted.status()).as(omitted.toString()).isEqualTo(4);
+        assertThat(omitted.err()).contains("failed verification at check parts");
+    }
 
-private Path policy(String elector) throws IOException {
-ObjectNode policy = Json.object().put("chain", GENESIS.chain().hash().toHex()).put("quorum", "majority");
-policy.putArray("electors").add(elector);
-return Files.writeString(directory.resolve(name("policy") + ".json"), policy.toString());
-}
+    private Path policy(String elector) throws IOException {
+        ObjectNode policy =
+                Json.object().put("chain", GENESIS.chain().hash().toHex()).put("quorum", "majority");
+        policy.putArray("electors").add(elector);
+        return Files.writeString(directory.resolve(name("policy") + ".json"), policy.toString());
+    }
 
-private CommandResult gate(String topic, String... more) {
-List<String> words = new ArrayList<>(List.of("gate", topic, "--expect", "yes", "--timeout", "0s", "--chain", "dev", "--rpc", byzantine().url()));
-words.addAll(List.of(more));
-return CommandResult.of(words.toArray(String[]::new));
-}
+    private CommandResult gate(String topic, String... more) {
+        List<String> words = new ArrayList<>(List.of(
+                "gate",
+                topic,
+                "--expect",
+                "yes",
+                "--timeout",
+                "0s",
+                "--chain",
+                "dev",
+                "--rpc",
+                byzantine().url()));
+        words.addAll(List.of(more));
+        return CommandResult.of(words.toArray(String[]::new));
+    }
 
-@Test
-void anAnswerWithoutAReceiptMeansNotFinal() {
+    @Test
+    void anAnswerWithoutAReceiptMeansNotFinal() {
         byzantine().change("tx.submit", result -> result.retain("id").put("status", "PENDING"));
 
         assertThat(refused(runVerified("kv", "put", name("key"), "v"))).contains("PENDING", "quorate tx ");

@@ -106,7 +106,9 @@ class VotingOverRpcTest {
         Programs.Ran gate = runScript(blocks.get(10)); // says on standard error which file it wrote
         assertThat(gate.status()).as(gate.toString()).isZero();
         assertThat(gate.out())
-                .contains("PASSED: \"release-7\" is decided: \"approve\", and meets the policy (proven from genesis only)").contains("APPROVED: \"release-7\"")
+                .contains(
+                        "PASSED: \"release-7\" is decided: \"approve\", and meets the policy (proven from genesis only)")
+                .contains("APPROVED: \"release-7\"")
                 .containsPattern("vote +globex.cleo +\"approve\"")
                 .contains("proven: decision \"release-7\" is DECIDED");
         assertBallotsArePrivate();

@@ -169,7 +169,8 @@ public record LedgerQueries(ReadableState state) {
         return TableKeys.of(KvModule.VALUES, key);
     }
 
-    private DecisionView view(Decision decision, BlockTime now) { List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
+    private DecisionView view(Decision decision, BlockTime now) {
+        List<QuorumProto.Ballot> ballots = Decisions.ballots(tables(), decision);
         List<SealedBallot> sealed = decision.rules().isSecret()
                 ? ballots.stream().map(SealedBallot::of).toList()
                 : List.of();

@@ -1,13 +1,5 @@
 package io.quorate.api.receipt;
 
-import io.quorate.ledger.decisions.QuorumTables;
-import io.quorate.ledger.decisions.Decision;
-import io.quorate.protocol.types.Receipt;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import io.quorate.protocol.port.StateSnapshot;
 import com.google.protobuf.Empty;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.module.Table;
@@ -15,11 +7,19 @@ import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.window.Periods;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.LedgerQueries;
+import io.quorate.ledger.decisions.Decision;
+import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.receipt.EntryNames;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Receipt;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Maps the kinds and names of entries in receipts to state keys. A kind is {@code module/table}, or one of the constants. */
 public final class LedgerEntries implements EntryNames {
@@ -33,12 +33,12 @@ public final class LedgerEntries implements EntryNames {
     public static final String INSTANCE = "instance";
 
     /** A part of a decision: its listed electors, by the decision's number. */
-public static final String ELECTORS = "electors";
+    public static final String ELECTORS = "electors";
 
-/** A part of a decision: a vote or commitment, by the decision's number, a slash and the instance. */
-public static final String BALLOT = "ballot";
+    /** A part of a decision: a vote or commitment, by the decision's number, a slash and the instance. */
+    public static final String BALLOT = "ballot";
 
-/** The recently executed transactions. There is one entry of this kind; its name is empty. */
+    /** The recently executed transactions. There is one entry of this kind; its name is empty. */
     public static final String EXECUTED = "executed";
 
     @Override
@@ -49,8 +49,8 @@ public static final String BALLOT = "ballot";
                 case KEY -> Optional.of(LedgerQueries.valueKey(name));
                 case INSTANCE -> Optional.of(LedgerQueries.instanceKey(name));
                 case ELECTORS -> TableKeys.find(QuorumTables.ELECTORATES, name);
-case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
-case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();
+                case BALLOT -> TableKeys.find(QuorumTables.BALLOTS, name);
+                case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Optional.empty();
                 default -> ofTable(kind.split("/", -1), name);
             };
         } catch (IllegalArgumentException e) {
@@ -68,50 +68,58 @@ case EXECUTED -> name.isEmpty() ? Optional.of(ChainQueries.executedKey()) : Opti
     }
 
     /** A decision refers to its electors and its latest ballot, and each ballot to the one before. */
-@Override
-public List<Reference> references(Reference entry, byte[] value) {
-    try {
-        return switch (entry.kind()) {
-            case DECISION -> partsOf(Decision.fromBytes(value));
-            case BALLOT -> ballot(entry.name().split("/", 2)[0], QuorumTables.BALLOTS.decode(value).getPreviousVoter()).toList();
-            default -> List.of();
-        };
-    } catch (IllegalArgumentException e) {
-        return List.of(); // a format of another version, which no reader here can take for a decision
+    @Override
+    public List<Reference> references(Reference entry, byte[] value) {
+        try {
+            return switch (entry.kind()) {
+                case DECISION -> partsOf(Decision.fromBytes(value));
+                case BALLOT ->
+                    ballot(
+                                    entry.name().split("/", 2)[0],
+                                    QuorumTables.BALLOTS.decode(value).getPreviousVoter())
+                            .toList();
+                default -> List.of();
+            };
+        } catch (IllegalArgumentException e) {
+            return List.of(); // a format of another version, which no reader here can take for a decision
+        }
     }
-}
 
-private static List<Reference> partsOf(Decision decision) {
-    if (decision.pruned()) { return List.of(); }
-    String number = Long.toString(decision.opening().number());
-    Stream<Reference> electors = decision.rules().isListed() ? Stream.of(new Reference(ELECTORS, number)) : Stream.empty();
-    return Stream.concat(electors, ballot(number, decision.lastVoter())).toList();
-}
-
-private static Stream<Reference> ballot(String number, String voter) {
-    return voter.isEmpty() ? Stream.empty() : Stream.of(new Reference(BALLOT, number + "/" + voter));
-}
-
-/**
- * The claim of an entry of a state, or of its absence, with all its parts.
- *
- * @throws IllegalArgumentException if no entry can have this kind and name
- */
-public Receipt.Entry claim(String kind, String name, StateSnapshot state) {
-    ChainQueries queries = new ChainQueries(state);
-    List<Receipt.Entry> entries = new ArrayList<>();
-    Deque<Reference> due = new ArrayDeque<>(List.of(new Reference(kind, name)));
-    while (!due.isEmpty()) {
-        Reference next = due.remove();
-        StateKey key = key(next.kind(), next.name()).orElseThrow(() -> new IllegalArgumentException("too long or malformed"));
-        Optional<byte[]> value = state.get(key);
-        entries.add(new Receipt.Entry(next.kind(), next.name(), value, queries.prove(key)));
-        value.ifPresent(bytes -> due.addAll(references(next, bytes)));
+    private static List<Reference> partsOf(Decision decision) {
+        if (decision.pruned()) {
+            return List.of();
+        }
+        String number = Long.toString(decision.opening().number());
+        Stream<Reference> electors =
+                decision.rules().isListed() ? Stream.of(new Reference(ELECTORS, number)) : Stream.empty();
+        return Stream.concat(electors, ballot(number, decision.lastVoter())).toList();
     }
-    return entries.get(0).withParts(entries.subList(1, entries.size()));
-}
 
-/** The key follows from the names alone, so a verifier needs neither a module's jar nor its schema. */
+    private static Stream<Reference> ballot(String number, String voter) {
+        return voter.isEmpty() ? Stream.empty() : Stream.of(new Reference(BALLOT, number + "/" + voter));
+    }
+
+    /**
+     * The claim of an entry of a state, or of its absence, with all its parts.
+     *
+     * @throws IllegalArgumentException if no entry can have this kind and name
+     */
+    public Receipt.Entry claim(String kind, String name, StateSnapshot state) {
+        ChainQueries queries = new ChainQueries(state);
+        List<Receipt.Entry> entries = new ArrayList<>();
+        Deque<Reference> due = new ArrayDeque<>(List.of(new Reference(kind, name)));
+        while (!due.isEmpty()) {
+            Reference next = due.remove();
+            StateKey key = key(next.kind(), next.name())
+                    .orElseThrow(() -> new IllegalArgumentException("too long or malformed"));
+            Optional<byte[]> value = state.get(key);
+            entries.add(new Receipt.Entry(next.kind(), next.name(), value, queries.prove(key)));
+            value.ifPresent(bytes -> due.addAll(references(next, bytes)));
+        }
+        return entries.get(0).withParts(entries.subList(1, entries.size()));
+    }
+
+    /** The key follows from the names alone, so a verifier needs neither a module's jar nor its schema. */
     private static Optional<StateKey> ofTable(String[] kind, String name) {
         return kind.length == 2
                 ? TableKeys.find(Table.of(kind[0], kind[1], Empty.getDefaultInstance()), name)

@@ -16,7 +16,6 @@ import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Reads and writes receipts as JSON. White space, the order of members and the escapes in strings are free. Otherwise a
@@ -81,9 +80,10 @@ public final class ReceiptJson {
             throw new IllegalArgumentException("larger than " + MAX_BYTES + " bytes");
         }
         JsonNode json = parse(bytes);
-Receipt receipt = of(json);
-// Otherwise a member that the checks ignore could tell a reader of the file something else.
-if (!parse(write(receipt)).equals(json)) { throw new IllegalArgumentException("a value is not in canonical form, or contradicts another");
+        Receipt receipt = of(json);
+        // Otherwise a member that the checks ignore could tell a reader of the file something else.
+        if (!parse(write(receipt)).equals(json)) {
+            throw new IllegalArgumentException("a value is not in canonical form, or contradicts another");
         }
         return receipt;
     }

@@ -138,26 +138,45 @@ record ReceiptTree(
             @Doc("decision, key, instance, or module/table") String kind,
             @Doc("its key") String name,
             @Doc("whether it has a value") boolean present,
-            @Doc("the encoded value") Optional<Bytes> value, Proof proof,
+            @Doc("the encoded value") Optional<Bytes> value,
+            Proof proof,
 
-@Doc("the entries that it refers to: a decision's electors and votes") @Values(min = 1, max = Receipt.MAX_PARTS) Optional<List<Part>> parts) {
+            @Doc("the entries that it refers to: a decision's electors and votes")
+            @Values(min = 1, max = Receipt.MAX_PARTS)
+            Optional<List<Part>> parts) {
         static Entry of(Receipt.Entry entry) {
             return new Entry(
                     entry.kind(),
                     entry.name(),
                     entry.value().isPresent(),
                     entry.value().map(Bytes::of),
-                    Proof.of(entry.proof()), Optional.of(entry.parts().stream().map(Part::of).toList()).filter(all -> !all.isEmpty()));
+                    Proof.of(entry.proof()),
+                    Optional.of(entry.parts().stream().map(Part::of).toList()).filter(all -> !all.isEmpty()));
         }
 
         Receipt.Entry toEntry() {
-            return new Receipt.Entry(kind, name, value.map(Bytes::toBytes), proof.toProof(), parts.orElse(List.of()).stream().map(Part::toEntry).toList()); } }
+            return new Receipt.Entry(
+                    kind,
+                    name,
+                    value.map(Bytes::toBytes),
+                    proof.toProof(),
+                    parts.orElse(List.of()).stream().map(Part::toEntry).toList());
+        }
+    }
 
-record Part(@Doc("electors or ballot") String kind, @Doc("its key") String name, @Doc("the encoded value") Bytes value, Proof proof) {
-static Part of(Receipt.Entry part) { return new Part(part.kind(), part.name(), Bytes.of(part.value().orElseThrow()), Proof.of(part.proof())); }
+    record Part(
+            @Doc("electors or ballot") String kind,
+            @Doc("its key") String name,
+            @Doc("the encoded value") Bytes value,
+            Proof proof) {
+        static Part of(Receipt.Entry part) {
+            return new Part(part.kind(), part.name(), Bytes.of(part.value().orElseThrow()), Proof.of(part.proof()));
+        }
 
-Receipt.Entry toEntry() { return new Receipt.Entry(kind, name, Optional.of(value.toBytes()), proof.toProof()); }
-}
+        Receipt.Entry toEntry() {
+            return new Receipt.Entry(kind, name, Optional.of(value.toBytes()), proof.toProof());
+        }
+    }
 
     record Proof(
             @Doc("from the root down") @Values(min = 0, max = SparseMerkleProof.MAX_DEPTH)

@@ -49,14 +49,16 @@ public record DecisionJson(
     }
 
     /** Converts a decision with all its votes. The result may exceed a page, so it is no answer to a call. */
-public static DecisionJson whole(DecisionView decision) {
-DecisionJson first = of(decision, 0, PAGE);
-DecisionPage all = first.page;
-while (all.nextOffset().isPresent()) { all = all.followedBy(DecisionPage.of(decision, all.nextOffset().orElseThrow(), PAGE)); }
-return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended);
-}
+    public static DecisionJson whole(DecisionView decision) {
+        DecisionJson first = of(decision, 0, PAGE);
+        DecisionPage all = first.page;
+        while (all.nextOffset().isPresent()) {
+            all = all.followedBy(DecisionPage.of(decision, all.nextOffset().orElseThrow(), PAGE));
+        }
+        return new DecisionJson(first.opened, all, first.tally, first.tallyCount, first.ended);
+    }
 
-/** The first members of a decision. */
+    /** The first members of a decision. */
     public record Opened(
             @Doc("the decision's topic") String topic,
 

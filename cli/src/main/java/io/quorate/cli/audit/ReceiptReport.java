@@ -25,17 +25,26 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
             return;
         }
         show(outcome);
-        if (outcome instanceof Outcome.Proven proven && ReceiptTrust.decision(proven).isPresent()) {
+        if (outcome instanceof Outcome.Proven proven
+                && ReceiptTrust.decision(proven).isPresent()) {
             terminal.print("note: whoever opened the decision chose its electors and rules; check them with --policy");
         }
     }
 
     void print(Approval approval) {
         if (approval instanceof Approval.Approved approved) {
-            print(approved.proof(), Json.object().put("approved", true), "APPROVED: " + Quoted.of(approved.decision().topic()) + " is decided: "
+            print(
+                    approved.proof(),
+                    Json.object().put("approved", true),
+                    "APPROVED: " + Quoted.of(approved.decision().topic()) + " is decided: "
                             + Quoted.of(approved.decision().result().orElseThrow()) + ", and meets the policy");
         } else if (approval instanceof Approval.NotMet unmet) {
-            print(unmet.proof(), Json.object().put("approved", false).put("check", unmet.demand().id()).put("reason", unmet.reason()),
+            print(
+                    unmet.proof(),
+                    Json.object()
+                            .put("approved", false)
+                            .put("check", unmet.demand().id())
+                            .put("reason", unmet.reason()),
                     "NOT APPROVED at check " + unmet.demand().id() + ": " + unmet.reason());
         } else if (approval instanceof Approval.Unproven unproven) {
             print(unproven.refusal(), Json.object().put("approved", false), "NOT APPROVED: the receipt proves nothing");
@@ -78,7 +87,8 @@ record ReceiptReport(Genesis genesis, Terminal terminal, boolean json) {
         ModuleSchemas schemas = GenesisFormat.schemas(genesis);
         ObjectNode result = Json.object().put("proven", true).put("statement", Statement.of(proven, schemas));
         result.setAll(Statement.members(proven, schemas));
-        ReceiptTrust.decision(proven).ifPresent(decision -> result.set("decision", Json.of(DecisionJson.whole(decision))));
+        ReceiptTrust.decision(proven)
+                .ifPresent(decision -> result.set("decision", Json.of(DecisionJson.whole(decision))));
         result.put("height", proven.under().height().number())
                 .put("blockId", proven.under().id().toString())
                 .put("timeMillis", proven.under().time().millis())

@@ -1,20 +1,14 @@
 package io.quorate.cli.audit;
 
-import io.quorate.cli.options.PolicyOption;
-import io.quorate.client.Approval;
-import io.quorate.client.Policy;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
-import io.quorate.chain.ModuleSchemas;
 import io.quorate.cli.options.ModuleOption;
+import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.TrustedOption;
-import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Approval;
 import io.quorate.client.OfflineVerifier;
-import io.quorate.client.Statement;
+import io.quorate.client.Policy;
 import io.quorate.crypto.file.SmallFile;
-import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
@@ -35,13 +29,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         header = "Verify a receipt offline against the genesis file, or a node's database and journal.",
-        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a" + " usage error. Anybody may open a decision with any rules: to check an approval, use --policy. The status" + " is then 0 only if the receipt also meets the policy.%n",
+        description = "%nPrints what is proven, or which check failed. Exit status 0 if it is proven, 1 if not, 2 on a"
+                + " usage error. Anybody may open a decision with any rules: to check an approval, use --policy. The status"
+                + " is then 0 only if the receipt also meets the policy.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate verify receipt.json --chain genesis.json",
-"  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --expect approve",
+            "  quorate verify receipt.json --chain genesis.json --policy policy.json --decision acme/release-7 --expect approve",
             "  quorate verify --base-path /var/lib/quorate --chain genesis.json"
         })
 public final class VerifyCommand implements Callable<Integer> {
@@ -68,15 +64,18 @@ public final class VerifyCommand implements Callable<Integer> {
     private final TrustedOption trusted = new TrustedOption();
 
     @Mixin
-private final PolicyOption policyFile = new PolicyOption();
+    private final PolicyOption policyFile = new PolicyOption();
 
-@Option(names = "--decision", paramLabel = "TOPIC", description = "With --policy: the decision's full topic.")
-private Optional<String> topic = Optional.empty();
+    @Option(names = "--decision", paramLabel = "TOPIC", description = "With --policy: the decision's full topic.")
+    private Optional<String> topic = Optional.empty();
 
-@Option(names = "--expect", paramLabel = "VALUE", description = "With --policy: the expected result, such as approve.")
-private Optional<String> expected = Optional.empty();
+    @Option(
+            names = "--expect",
+            paramLabel = "VALUE",
+            description = "With --policy: the expected result, such as approve.")
+    private Optional<String> expected = Optional.empty();
 
-@Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Mixin
@@ -92,25 +91,30 @@ private Optional<String> expected = Optional.empty();
             throw OperatorException.usage("verify: specify either a receipt file or --base-path DIR");
         }
         if (policyFile.isGiven() != topic.isPresent() || topic.isPresent() != expected.isPresent()) {
-throw OperatorException.usage("--policy, --decision and --expect must be used together"); }
-if (basePath.isPresent() && policyFile.isGiven()) { throw OperatorException.usage("--policy requires a receipt file, not --base-path"); }
-if (basePath.isPresent()) { return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
+            throw OperatorException.usage("--policy, --decision and --expect must be used together");
+        }
+        if (basePath.isPresent() && policyFile.isGiven()) {
+            throw OperatorException.usage("--policy requires a receipt file, not --base-path");
+        }
+        if (basePath.isPresent()) {
+            return DiskCheck.run(terminal, basePath.get(), modules.load(Chains.load(chain)), trusted.pin()) ? 0 : 1;
         }
         Genesis genesis = Chains.load(chain);
-ReceiptReport report = new ReceiptReport(genesis, terminal, json);
-Optional<Policy> policy = policyFile.read(trusted);
-if (policy.isPresent()) {
-    Approval approval = PolicyOption.verifier(policy.get(), genesis).verify(bytes(file.orElseThrow()), topic.orElseThrow(), expected.orElseThrow());
-    report.print(approval);
-    return approval instanceof Approval.Approved ? 0 : 1;
-}
-Optional<Pin> pin = trusted.pin();
-Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
-report.print(outcome);
-return outcome instanceof Outcome.Proven ? 0 : 1;
-}
+        ReceiptReport report = new ReceiptReport(genesis, terminal, json);
+        Optional<Policy> policy = policyFile.read(trusted);
+        if (policy.isPresent()) {
+            Approval approval = PolicyOption.verifier(policy.get(), genesis)
+                    .verify(bytes(file.orElseThrow()), topic.orElseThrow(), expected.orElseThrow());
+            report.print(approval);
+            return approval instanceof Approval.Approved ? 0 : 1;
+        }
+        Optional<Pin> pin = trusted.pin();
+        Outcome outcome = new OfflineVerifier(genesis).verify(bytes(file.orElseThrow()), pin);
+        report.print(outcome);
+        return outcome instanceof Outcome.Proven ? 0 : 1;
+    }
 
-private static byte[] bytes(Path file) {
+    private static byte[] bytes(Path file) {
         try {
             return SmallFile.read(file, ReceiptJson.MAX_BYTES);
         } catch (NoSuchFileException e) {

@@ -1,11 +1,11 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.cli.terminal.DecisionText;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import picocli.CommandLine.Command;

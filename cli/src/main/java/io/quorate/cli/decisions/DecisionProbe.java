@@ -1,15 +1,12 @@
 package io.quorate.cli.decisions;
 
-import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.DecisionJson;
-import io.quorate.api.rpc.DecisionPage;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
-import io.quorate.cli.transactions.SecretBallot;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
 import io.quorate.client.QuorateClient;
@@ -21,6 +18,7 @@ import io.quorate.protocol.types.Receipt;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Asks a node for a decision. With a verifier it reads nothing but receipts, so all that it returns is proven.
@@ -29,7 +27,13 @@ import java.util.Optional;
  * @param verifier checks the receipt; without one the node is trusted
  * @param hopeless whether a verified receipt shows that waiting for the end of the decision is pointless
  */
-record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier, Predicate<Receipt> hopeless) implements DecisionWait.Poller {
+record DecisionProbe(
+        RpcClient client,
+        String topic,
+        boolean needsReceipt,
+        Optional<ReceiptTrust> verifier,
+        Predicate<Receipt> hopeless)
+        implements DecisionWait.Poller {
     private static final int NOT_FOUND = -32003;
     private static final String BEHIND = "the node's receipt is for an older state";
 
@@ -40,15 +44,17 @@ record DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optio
     private static final long MAX_CHARACTERS = 64 << 20;
 
     DecisionProbe(RpcClient client, String topic, boolean needsReceipt, Optional<ReceiptTrust> verifier) {
-this(client, topic, needsReceipt, verifier, receipt -> false);
-}
+        this(client, topic, needsReceipt, verifier, receipt -> false);
+    }
 
-@Override
-public DecisionWait.PollResult poll() throws InterruptedException {
+    @Override
+    public DecisionWait.PollResult poll() throws InterruptedException {
         RpcClient bounded = client.within(client.connection().timeout());
         try {
-            if (verifier.isPresent()) { return proven(bounded, verifier.get()); }
-DecisionJson decision = fetchAllPages(bounded);
+            if (verifier.isPresent()) {
+                return proven(bounded, verifier.get());
+            }
+            DecisionJson decision = fetchAllPages(bounded);
             if (!decision.opened().status().isClosed()) {
                 return new DecisionWait.Waiting(Optional.of(decision), progress(decision));
             }
@@ -58,8 +64,7 @@ DecisionJson decision = fetchAllPages(bounded);
                 throw OperatorException.failure(String.valueOf(e.getMessage()), e);
             }
             boolean unopened = e.code() == NOT_FOUND;
-            return new DecisionWait.Waiting(
-                    Optional.empty(), unopened ? unopened() : RpcClient.describe(e));
+            return new DecisionWait.Waiting(Optional.empty(), unopened ? unopened() : RpcClient.describe(e));
         } catch (IOException e) {
             if (AccessException.isPermanent(e)) {
                 throw client.unreachable(e);
@@ -112,14 +117,17 @@ DecisionJson decision = fetchAllPages(bounded);
         return Quoted.of(topic) + " has not been opened yet";
     }
 
-    private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust) throws RpcErrorException, IOException, InterruptedException {
+    private DecisionWait.PollResult proven(RpcClient bounded, ReceiptTrust trust)
+            throws RpcErrorException, IOException, InterruptedException {
         Receipt receipt;
         try {
             receipt = trust.fetch(new QuorateClient(bounded.connection()), new About.Decision(topic));
         } catch (RpcErrorException e) {
             return noReceipt(e);
         }
-        Optional<DecisionJson> decision = ReceiptTrust.decision(trust.verify(receipt, "the decision " + Quoted.of(topic))).map(DecisionJson::whole);
+        Optional<DecisionJson> decision = ReceiptTrust.decision(
+                        trust.verify(receipt, "the decision " + Quoted.of(topic)))
+                .map(DecisionJson::whole);
         if (decision.isEmpty()) {
             return new DecisionWait.Waiting(decision, unopened());
         }
@@ -129,7 +137,8 @@ DecisionJson decision = fetchAllPages(bounded);
     }
 
     /** Adds a receipt, unverified, to what the node reported. */
-    private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported) throws RpcErrorException, IOException, InterruptedException {
+    private DecisionWait.PollResult withReceipt(RpcClient bounded, DecisionJson reported)
+            throws RpcErrorException, IOException, InterruptedException {
         Receipt receipt;
         try {
             receipt = new QuorateClient(bounded.connection()).receipt(new About.Decision(topic), Optional.empty());
@@ -145,7 +154,11 @@ DecisionJson decision = fetchAllPages(bounded);
     private static boolean showsClosed(Receipt receipt) throws IOException {
         try {
             return receipt.claim() instanceof Receipt.Entry entry
-                    && entry.value().map(Decision::fromBytes).filter(decision -> decision.status(receipt.proven().time()).isClosed()).isPresent();
+                    && entry.value()
+                            .map(Decision::fromBytes)
+                            .filter(decision ->
+                                    decision.status(receipt.proven().time()).isClosed())
+                            .isPresent();
         } catch (IllegalArgumentException e) {
             throw new IOException("the node's receipt has a malformed decision", e);
         }

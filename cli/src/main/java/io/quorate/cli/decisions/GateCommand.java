@@ -1,24 +1,24 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.protocol.receipt.Pin;
-import io.quorate.cli.options.PolicyOption;
-import io.quorate.client.Approval;
-import io.quorate.client.PolicyVerifier;
-import io.quorate.client.Policy;
-import io.quorate.cli.terminal.DecisionText;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ClientOptions;
 import io.quorate.cli.rpc.ConsistencyOptions;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.client.Approval;
+import io.quorate.client.Policy;
+import io.quorate.client.PolicyVerifier;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
         header = "Wait for a decision, and report its outcome in the exit status.",
         description = {
             "%nAnybody may open a decision with any rules, so say whose approval counts with --policy.",
-"Exit status 0: decided for the expected value. 1: decided for another value, closed" + " without a result, or not by the policy. 3: timed out. 4: the command failed.",
+            "Exit status 0: decided for the expected value. 1: decided for another value, closed"
+                    + " without a result, or not by the policy. 3: timed out. 4: the command failed.",
             "The command also waits for a decision that is not open yet, and retries while no node is" + " reachable.%n"
         },
         sortOptions = false,
@@ -64,12 +65,15 @@ public final class GateCommand implements Callable<Integer> {
     private String expected = "";
 
     @Mixin
-private final PolicyOption policyFile = new PolicyOption();
+    private final PolicyOption policyFile = new PolicyOption();
 
-@Option(names = "--any-rules", description = "Instead of --policy: accept the outcome whoever voted, and by whatever rules.")
-private boolean anyRules;
+    @Option(
+            names = "--any-rules",
+            description = "Instead of --policy: accept the outcome whoever voted, and by whatever rules.")
+    private boolean anyRules;
 
-@Option(names = "--timeout",
+    @Option(
+            names = "--timeout",
             paramLabel = "TIME",
             description = "How long to wait, such as 30m or 2h. 0s checks once. Default: until the decision is closed.")
     private Optional<String> timeout = Optional.empty();
@@ -83,7 +87,8 @@ private boolean anyRules;
     @Option(
             names = "--chain",
             paramLabel = "GENESIS|NAME",
-            description = "Accept only an outcome that is proven against this genesis. Required with --policy; otherwise the node is trusted without it.")
+            description =
+                    "Accept only an outcome that is proven against this genesis. Required with --policy; otherwise the node is trusted without it.")
     private Optional<String> chain = Optional.empty();
 
     @Mixin
@@ -113,34 +118,50 @@ private boolean anyRules;
         Optional<Duration> limit = timeout.map(
                 text -> OperatorException.check("--timeout: \"" + text + "\" ", () -> Durations.parse(text)));
         Optional<ReceiptTrust> given = trusted.receipts(chain);
-if (policyFile.isGiven() == anyRules) {
-throw OperatorException.usage("gate: specify either --policy FILE, which says whose approval counts, or --any-rules to accept anybody's"); }
-if (policyFile.isGiven() && given.isEmpty()) {
-throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified"); }
-Optional<Policy> policy = policyFile.read(trusted);
-Optional<Pin> pin = policy.map(Policy::trusted).orElseGet(trusted::pin);
-Optional<ReceiptTrust> verifier = given.map(trust -> new ReceiptTrust(trust.genesis(), pin));
-Optional<PolicyVerifier> judge = policy.map(demands -> PolicyOption.verifier(demands, verifier.orElseThrow().genesis()));
-DecisionProbe probe = new DecisionProbe(client(limit), topic, file.isPresent(), verifier,
-        receipt -> judge.flatMap(by -> unmet(by, receipt)).filter(unmet -> unmet.demand() != Approval.Demand.CLOSED).isPresent());
-DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
+        if (policyFile.isGiven() == anyRules) {
+            throw OperatorException.usage(
+                    "gate: specify either --policy FILE, which says whose approval counts, or --any-rules to accept anybody's");
+        }
+        if (policyFile.isGiven() && given.isEmpty()) {
+            throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified");
+        }
+        Optional<Policy> policy = policyFile.read(trusted);
+        Optional<Pin> pin = policy.map(Policy::trusted).orElseGet(trusted::pin);
+        Optional<ReceiptTrust> verifier = given.map(trust -> new ReceiptTrust(trust.genesis(), pin));
+        Optional<PolicyVerifier> judge = policy.map(
+                demands -> PolicyOption.verifier(demands, verifier.orElseThrow().genesis()));
+        DecisionProbe probe = new DecisionProbe(
+                client(limit),
+                topic,
+                file.isPresent(),
+                verifier,
+                receipt -> judge.flatMap(by -> unmet(by, receipt))
+                        .filter(unmet -> unmet.demand() != Approval.Demand.CLOSED)
+                        .isPresent());
+        DecisionWait.Outcome outcome = new DecisionWait(probe, DecisionWait.Clock.SYSTEM, this::progress).until(limit);
 
-outcome.receipt().ifPresent(this::write);
-Optional<Approval.NotMet> unmet = outcome.closed() ? judge.flatMap(by -> unmet(by, outcome.receipt().orElseThrow())) : Optional.empty();
-boolean approved = outcome.decided(expected) && unmet.isEmpty();
-String verdict = verdict(outcome, unmet) + (outcome.closed() && verifier.isPresent() ? " (proven " + TrustedOption.from(pin) + ")" : "");
-ObjectNode answer = Json.object()
+        outcome.receipt().ifPresent(this::write);
+        Optional<Approval.NotMet> unmet = outcome.closed()
+                ? judge.flatMap(by -> unmet(by, outcome.receipt().orElseThrow()))
+                : Optional.empty();
+        boolean approved = outcome.decided(expected) && unmet.isEmpty();
+        String verdict = verdict(outcome, unmet)
+                + (outcome.closed() && verifier.isPresent() ? " (proven " + TrustedOption.from(pin) + ")" : "");
+        ObjectNode answer = Json.object()
                 .put("approved", approved)
                 .put("timedOut", !outcome.closed())
                 .put("proven", outcome.closed() && verifier.isPresent())
-                .put("pinned", outcome.closed() && pin.isPresent()).put("anyRules", anyRules)
+                .put("pinned", outcome.closed() && pin.isPresent())
+                .put("anyRules", anyRules)
                 .put("verdict", verdict);
         unmet.ifPresent(why -> answer.put("check", why.demand().id()));
-outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
+        outcome.decision().ifPresent(decision -> answer.set("decision", Json.of(decision)));
         if (!node.printed(answer, terminal)) {
             terminal.show(verdict);
             outcome.decision().ifPresent(decision -> DecisionText.print(decision, terminal));
-if (verifier.isEmpty() && outcome.decision().isPresent()) { terminal.print("note: this is the node's word; nothing is verified without --chain"); }
+            if (verifier.isEmpty() && outcome.decision().isPresent()) {
+                terminal.print("note: this is the node's word; nothing is verified without --chain");
+            }
         }
         if (!outcome.closed()) {
             return TIMED_OUT;
@@ -149,12 +170,14 @@ if (verifier.isEmpty() && outcome.decision().isPresent()) { terminal.print("note
     }
 
     private Optional<Approval.NotMet> unmet(PolicyVerifier judge, Receipt verified) {
-Approval approval = judge.verify(verified, topic, expected);
-if (approval instanceof Approval.Unproven unproven) { throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal()); }
-return approval instanceof Approval.NotMet unmet ? Optional.of(unmet) : Optional.empty();
-}
+        Approval approval = judge.verify(verified, topic, expected);
+        if (approval instanceof Approval.Unproven unproven) {
+            throw new IllegalStateException("a verified receipt was refused: " + unproven.refusal());
+        }
+        return approval instanceof Approval.NotMet unmet ? Optional.of(unmet) : Optional.empty();
+    }
 
-/** No node can delay the command beyond its timeout, except for the final poll. */
+    /** No node can delay the command beyond its timeout, except for the final poll. */
     private RpcClient client(Optional<Duration> limit) {
         RpcClient client = consistency.forPolling(node.client());
         return limit.filter(time -> !time.isZero())
@@ -182,10 +205,14 @@ return approval instanceof Approval.NotMet unmet ? Optional.of(unmet) : Optional
                     + ": " + outcome.reason();
         }
         if (unmet.filter(why -> why.demand() != Approval.Demand.RESULT).isPresent()) {
-return "NOT PASSED: " + name + " does not meet the policy: " + unmet.orElseThrow().reason(); }
-if (outcome.decided(expected)) {
-return "PASSED: " + name + " is decided: " + Quoted.of(expected) + (anyRules ? ", by electors and rules that were not checked" : ", and meets the policy"); }
-return "NOT PASSED: " + name
+            return "NOT PASSED: " + name + " does not meet the policy: "
+                    + unmet.orElseThrow().reason();
+        }
+        if (outcome.decided(expected)) {
+            return "PASSED: " + name + " is decided: " + Quoted.of(expected)
+                    + (anyRules ? ", by electors and rules that were not checked" : ", and meets the policy");
+        }
+        return "NOT PASSED: " + name
                 + outcome.result()
                         .map(value -> " is decided: " + Quoted.of(value) + ", not " + Quoted.of(expected))
                         .orElseGet(() -> " closed without a result: " + outcome.status());

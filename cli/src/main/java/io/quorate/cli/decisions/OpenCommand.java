@@ -1,30 +1,30 @@
 package io.quorate.cli.decisions;
 
-import io.quorate.crypto.signature.PublicKey;
-import io.quorate.protocol.types.ChainId;
-import java.util.Locale;
-import io.quorate.ledger.decisions.Electorate;
-import io.quorate.cli.options.PolicyOption;
-import io.quorate.client.Policy;
-import io.quorate.cli.terminal.DecisionText;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
 import io.quorate.api.text.Durations;
 import io.quorate.chain.module.Operation;
+import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.ClientCommand;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.OperationJson;
 import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.client.Policy;
 import io.quorate.client.QuorateClient;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.ledger.decisions.Electorate;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.ChainId;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-"  quorate open release-7 --policy policy.json --until 2h",
+            "  quorate open release-7 --policy policy.json --until 2h",
             "  quorate open budget --instances ann,ben,cleo --quorum supermajority --until 1h",
             "  quorate open release-7 --group ann,ben --group cleo,dan --group eve --min-groups 2",
             "  quorate open chair --secret --total-instances 5 --commits-until 10m --reveals-until 20m"
@@ -55,9 +55,10 @@ public final class OpenCommand extends ClientCommand<Changed> {
     private String decision = "";
 
     @Mixin
-private final PolicyOption policyFile = new PolicyOption();
+    private final PolicyOption policyFile = new PolicyOption();
 
-@Option(names = "--total-instances",
+    @Option(
+            names = "--total-instances",
             paramLabel = "N",
             description = "Accept votes from the first N instances. Default: 3.")
     private Optional<Integer> total = Optional.empty();
@@ -125,12 +126,14 @@ private final PolicyOption policyFile = new PolicyOption();
         // Option errors are reported before any node is called.
 
         Optional<Policy> policy = policyFile.read();
-policy.ifPresent(this::adopt);
-check();
-var unused = rules(BlockTime.EPOCH);
+        policy.ifPresent(this::adopt);
+        check();
+        var unused = rules(BlockTime.EPOCH);
         Optional<AccountClient> account = signing.account(client, terminal);
-        if (policy.isPresent()) { checkSigner(policy.get(), account, client); }
-ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
+        if (policy.isPresent()) {
+            checkSigner(policy.get(), account, client);
+        }
+        ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
         if (account.isPresent()) {
             Operation operation = OperationJson.read(rules.put("operation", "openDecision"));
             AccountClient.Done done = account.get().perform(operation);
@@ -140,32 +143,48 @@ ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
     }
 
     /** Sets the options that the policy stands for. */
-private void adopt(Policy policy) {
-if (!instances.isEmpty() || !groups.isEmpty() || Stream.of(total, minGroups, perGroup, quorum, weighting).anyMatch(Optional::isPresent)) {
-throw OperatorException.usage("--policy sets the electors, the quorum and the weighting: add only deadlines or --secret"); }
-if (policy.electorate() instanceof Electorate.Grouped grouped) {
-    if (secret) { throw OperatorException.usage("--secret cannot be combined with a policy of groups"); }
-    groups = grouped.groups().stream().map(group -> String.join(",", group)).toList();
-    minGroups = Optional.of(grouped.required());
-    perGroup = Optional.of(grouped.perGroup());
-} else {
-    instances = policy.electorate().instances();
-    quorum = Optional.of(policy.quorum().name().toLowerCase(Locale.ROOT));
-    weighting = Optional.of(policy.weighting().name().toLowerCase(Locale.ROOT));
-}
-}
+    private void adopt(Policy policy) {
+        if (!instances.isEmpty()
+                || !groups.isEmpty()
+                || Stream.of(total, minGroups, perGroup, quorum, weighting).anyMatch(Optional::isPresent)) {
+            throw OperatorException.usage(
+                    "--policy sets the electors, the quorum and the weighting: add only deadlines or --secret");
+        }
+        if (policy.electorate() instanceof Electorate.Grouped grouped) {
+            if (secret) {
+                throw OperatorException.usage("--secret cannot be combined with a policy of groups");
+            }
+            groups = grouped.groups().stream()
+                    .map(group -> String.join(",", group))
+                    .toList();
+            minGroups = Optional.of(grouped.required());
+            perGroup = Optional.of(grouped.perGroup());
+        } else {
+            instances = policy.electorate().instances();
+            quorum = Optional.of(policy.quorum().name().toLowerCase(Locale.ROOT));
+            weighting = Optional.of(policy.weighting().name().toLowerCase(Locale.ROOT));
+        }
+    }
 
-/** A topic is never reused, so an opening that could not meet the policy is not sent. */
-private static void checkSigner(Policy policy, Optional<AccountClient> account, RpcClient client) throws InterruptedException {
-ChainId chain = account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
-if (!chain.equals(policy.chain())) {
-throw OperatorException.failure("the policy is for chain " + policy.chain().hash().toHex() + ", not for " + chain.hash().toHex() + ": check --policy, --chain and --rpc"); }
-Optional<PublicKey> opener = policy.opener().map(PublicKey::address);
-if (opener.isPresent() && !opener.equals(account.map(own -> own.account().publicKey().address()))) {
-throw OperatorException.usage("the policy demands the opener " + opener.get().toHex() + ": give its key file with --key"); }
-}
+    /** A topic is never reused, so an opening that could not meet the policy is not sent. */
+    private static void checkSigner(Policy policy, Optional<AccountClient> account, RpcClient client)
+            throws InterruptedException {
+        ChainId chain =
+                account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
+        if (!chain.equals(policy.chain())) {
+            throw OperatorException.failure(
+                    "the policy is for chain " + policy.chain().hash().toHex() + ", not for "
+                            + chain.hash().toHex() + ": check --policy, --chain and --rpc");
+        }
+        Optional<PublicKey> opener = policy.opener().map(PublicKey::address);
+        if (opener.isPresent()
+                && !opener.equals(account.map(own -> own.account().publicKey().address()))) {
+            throw OperatorException.usage(
+                    "the policy demands the opener " + opener.get().toHex() + ": give its key file with --key");
+        }
+    }
 
-private void check() {
+    private void check() {
         if (!groups.isEmpty() && (total.isPresent() || !instances.isEmpty() || quorum.isPresent() || secret)) {
             throw OperatorException.usage(
                     "--group cannot be combined with --instances, --total-instances, --quorum or --secret");

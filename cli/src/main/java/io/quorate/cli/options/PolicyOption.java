@@ -17,7 +17,8 @@ public final class PolicyOption {
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description = "A JSON file with the chain id, the electors and the rule that an approval needs: see verifying.md.")
+            description =
+                    "A JSON file with the chain id, the electors and the rule that an approval needs: see verifying.md.")
     private Optional<Path> file = Optional.empty();
 
     public boolean isGiven() {
@@ -31,7 +32,8 @@ public final class PolicyOption {
 
     /** The same, with the block of {@code --trusted} if that was given. */
     public Optional<Policy> read(TrustedOption trusted) {
-        return read().map(policy -> trusted.pin().map(pin -> trusting(policy, pin)).orElse(policy));
+        return read().map(policy ->
+                trusted.pin().map(pin -> trusting(policy, pin)).orElse(policy));
     }
 
     private static Policy trusting(Policy policy, Pin pin) {
@@ -41,7 +43,7 @@ public final class PolicyOption {
         return policy.trusting(pin);
     }
 
-    /** @throws OperatorException if the policy does not fit the chain */
+    /** The verifier of a policy, or a usage error if the policy does not fit the chain. */
     public static PolicyVerifier verifier(Policy policy, Genesis genesis) {
         return OperatorException.check("--policy: ", () -> new PolicyVerifier(genesis, policy));
     }

@@ -1,11 +1,11 @@
 package io.quorate.cli.options;
 
-import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.client.ProvenDecision;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
+import io.quorate.client.ProvenDecision;
 import io.quorate.client.QuorateClient;
 import io.quorate.client.RpcErrorException;
+import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.receipt.Pin;
@@ -36,16 +36,20 @@ public record ReceiptTrust(Genesis genesis, Optional<Pin> trusted) {
     }
 
     /**
- * The decision that a verified receipt proves, if it proves one.
- *
- * @throws OperatorException if the decision needs a newer version
- */
-public static Optional<DecisionView> decision(Outcome.Proven proven) {
-try { return ProvenDecision.of(proven); } catch (IllegalArgumentException e) {
-throw OperatorException.failure("the decision has a format that this version does not support: update quorate", e); }
-}
+     * The decision that a verified receipt proves, if it proves one.
+     *
+     * @throws OperatorException if the decision needs a newer version
+     */
+    public static Optional<DecisionView> decision(Outcome.Proven proven) {
+        try {
+            return ProvenDecision.of(proven);
+        } catch (IllegalArgumentException e) {
+            throw OperatorException.failure(
+                    "the decision has a format that this version does not support: update quorate", e);
+        }
+    }
 
-/** Fetches a receipt and verifies it. */
+    /** Fetches a receipt and verifies it. */
     public Outcome.Proven prove(QuorateClient node, About about, String what)
             throws RpcErrorException, IOException, InterruptedException {
         return verify(fetch(node, about), what);

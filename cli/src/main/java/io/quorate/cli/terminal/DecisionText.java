@@ -3,8 +3,6 @@ package io.quorate.cli.terminal;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
 import io.quorate.api.text.Quoted;
-
-
 import io.quorate.protocol.types.BlockTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +45,8 @@ public final class DecisionText {
                                 "%-20s %-20s block %s, key %s, transaction %s",
                                 commit.instanceId(),
                                 commit.revealed() ? "revealed" : "sealed",
-                                commit.height(), commit.key().toHex(),
+                                commit.height(),
+                                commit.key().toHex(),
                                 commit.txId())));
         decision.page()
                 .votes()
@@ -61,7 +60,8 @@ public final class DecisionText {
                                 vote.instanceId(),
                                 Quoted.of(vote.value()),
                                 vote.weight() == 1 ? "" : "weight " + vote.weight() + ", ",
-                                vote.height(), vote.key().toHex(),
+                                vote.height(),
+                                vote.key().toHex(),
                                 vote.txId())));
         if (decision.page().nextOffset().isPresent()) {
             line(terminal, "more", more(decision));
@@ -151,7 +151,8 @@ public final class DecisionText {
     }
 
     private static String time(Optional<BlockTime> deadline) {
-        return deadline.map(time -> Instant.ofEpochMilli(time.millis()).toString()).orElse("unknown");
+        return deadline.map(time -> Instant.ofEpochMilli(time.millis()).toString())
+                .orElse("unknown");
     }
 
     private static String tally(DecisionJson decision) {

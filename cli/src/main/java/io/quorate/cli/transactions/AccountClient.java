@@ -25,7 +25,6 @@ import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
-import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockHeader;
@@ -96,7 +95,7 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                     + ", but the node proves the decision " + Quoted.of(topic) + " only as of block "
                     + proven.under().height());
         }
-        
+
         BlockHeader block = proven.under();
         return new Changed(
                 DecisionJson.of(SecretBallot.decision(topic, proven), 0, DecisionJson.PAGE),

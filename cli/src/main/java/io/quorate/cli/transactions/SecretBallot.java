@@ -1,22 +1,19 @@
 package io.quorate.cli.transactions;
 
-import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.cli.options.ReceiptTrust;
-import io.quorate.client.About;
 import io.quorate.api.json.Json;
-import io.quorate.api.receipt.LedgerEntries;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.DecisionJson.RulesJson;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
+import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.client.About;
 import io.quorate.client.QuorateClient;
+import io.quorate.ledger.LedgerQueries.DecisionView;
 import io.quorate.ledger.ballots.BallotRule;
-import io.quorate.ledger.decisions.Decision;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Receipt;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -66,12 +63,15 @@ public record SecretBallot(String status, BlockTime commitDeadline, BlockTime re
      *     version
      */
     static DecisionView decision(String topic, Outcome.Proven proven) {
-if (!new About.Decision(topic).fits(proven.claim())) {
-throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic)); }
-return ReceiptTrust.decision(proven).orElseThrow(() -> OperatorException.failure("NO_SUCH_DECISION: there is no decision " + Quoted.of(topic)));
-}
+        if (!new About.Decision(topic).fits(proven.claim())) {
+            throw OperatorException.failure("the node's receipt is not for the decision " + Quoted.of(topic));
+        }
+        return ReceiptTrust.decision(proven)
+                .orElseThrow(
+                        () -> OperatorException.failure("NO_SUCH_DECISION: there is no decision " + Quoted.of(topic)));
+    }
 
-public static String shown(BlockTime time) {
+    public static String shown(BlockTime time) {
         return Instant.ofEpochMilli(time.millis()).toString();
     }
 

@@ -179,8 +179,8 @@ class DecisionWaitTest {
     @Timeout(120)
     void aNodeThatNeverAnswersDoesNotKeepTheGateBeyondItsTimeout() throws Exception {
         try (ServerSocket deaf = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-            String line =
-                    "gate a --any-rules --expect b --timeout 1s --rpc-timeout 1h --rpc http://127.0.0.1:" + deaf.getLocalPort();
+            String line = "gate a --any-rules --expect b --timeout 1s --rpc-timeout 1h --rpc http://127.0.0.1:"
+                    + deaf.getLocalPort();
 
             assertThat(CommandResult.of(line.split(" ")).status()).isEqualTo(3);
         }

@@ -23,13 +23,14 @@ final class ReceiptForm {
         Field header = Field.bytes(1, BlockHeader.BYTES);
         MessageShape leaf = MessageShape.of("leaf", Field.bytes(1, Hash.SIZE), Field.bytes(2, Hash.SIZE));
         Field kind = Field.bytes(1, Receipt.MAX_KIND_BYTES);
-Field name = Field.bytes(2, Receipt.MAX_NAME_BYTES);
-Field value = Field.bytes(3, Receipt.MAX_CONTENT_BYTES);
-Field siblings = Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH);
-Field other = Field.message(5, leaf);
-MessageShape part = MessageShape.of("part of an entry", kind, name, value, siblings, other);
-MessageShape entry = MessageShape.of("claim of an entry", kind, name, value, siblings, other, Field.messages(6, part, Receipt.MAX_PARTS));
-return MessageShape.of(
+        Field name = Field.bytes(2, Receipt.MAX_NAME_BYTES);
+        Field value = Field.bytes(3, Receipt.MAX_CONTENT_BYTES);
+        Field siblings = Field.bytes(4, Hash.SIZE, SparseMerkleProof.MAX_DEPTH);
+        Field other = Field.message(5, leaf);
+        MessageShape part = MessageShape.of("part of an entry", kind, name, value, siblings, other);
+        MessageShape entry = MessageShape.of(
+                "claim of an entry", kind, name, value, siblings, other, Field.messages(6, part, Receipt.MAX_PARTS));
+        return MessageShape.of(
                 "receipt",
                 Field.message(1, MessageShape.of("checkpoint", header, Field.message(2, validatorSet))),
                 Field.messages(2, step, Receipt.MAX_STEPS),
@@ -120,7 +121,7 @@ return MessageShape.of(
                 .addAllSiblings(hashes(entry.proof()));
         entry.value().ifPresent(value -> wire.setValue(ByteString.copyFrom(value)));
         entry.proof().other().ifPresent(leaf -> wire.setOther(leaf(leaf)));
-entry.parts().forEach(part -> wire.addParts(entry(part)));
+        entry.parts().forEach(part -> wire.addParts(entry(part)));
         return wire.build();
     }
 
@@ -193,7 +194,8 @@ entry.parts().forEach(part -> wire.addParts(entry(part)));
                 wire.hasValue() ? Optional.of(wire.getValue().toByteArray()) : Optional.empty(),
                 new SparseMerkleProof(
                         hashes(wire.getSiblingsList()),
-                        wire.hasOther() ? Optional.of(leaf(wire.getOther())) : Optional.empty()), wire.getPartsList().stream().map(ReceiptForm::entry).toList());
+                        wire.hasOther() ? Optional.of(leaf(wire.getOther())) : Optional.empty()),
+                wire.getPartsList().stream().map(ReceiptForm::entry).toList());
     }
 
     private static Receipt.Unexecuted unexecuted(Wire.UnexecutedClaim wire) {

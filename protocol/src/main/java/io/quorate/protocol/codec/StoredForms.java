@@ -107,16 +107,18 @@ public final class StoredForms {
     /** Reads a receipt. Only its format is checked. */
     public static Receipt receipt(byte[] bytes) {
         requireLength(bytes, Receipt.MAX_BYTES_WITH_PARTS);
-Receipt receipt = ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
-requireLength(bytes, receipt.maxBytes());
-return receipt;
-}
+        Receipt receipt = ReceiptForm.fromWire(Parsing.parse(bytes, SCHEMA.receipt(), Wire.Receipt.parser()));
+        requireLength(bytes, receipt.maxBytes());
+        return receipt;
+    }
 
-private static void requireLength(byte[] receipt, int limit) {
-if (receipt.length > limit) { throw new IllegalArgumentException("a receipt has at most " + limit + " bytes"); }
-}
+    private static void requireLength(byte[] receipt, int limit) {
+        if (receipt.length > limit) {
+            throw new IllegalArgumentException("a receipt has at most " + limit + " bytes");
+        }
+    }
 
-/** Encodes certified headers. */
+    /** Encodes certified headers. */
     public static byte[] encodeSteps(List<Receipt.Step> steps) {
         return ReceiptForm.toWire(steps).toByteArray();
     }

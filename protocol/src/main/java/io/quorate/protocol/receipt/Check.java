@@ -30,8 +30,8 @@ public enum Check {
     /** The Merkle path leads from the claim to the header's root. */
     PROOF,
     /** The claim comes with exactly the entries that it refers to, such as all votes of a decision. */
-PARTS,
-/** The seal matches, so the receipt was not damaged. */
+    PARTS,
+    /** The seal matches, so the receipt was not damaged. */
     SEAL;
 
     /** A stable name for programs: in lower case. */

@@ -15,11 +15,13 @@ public interface EntryNames {
     /** The key of an entry; none if there is no such kind, or no entry of that kind can have this name. */
     Optional<StateKey> key(String kind, String name);
 
-/** Names an entry. */
-record Reference(String kind, String name) {}
+    /** Names an entry. */
+    record Reference(String kind, String name) {}
 
-/** The entries that belong to one with this value. A receipt proves them with it, so that nobody can omit one. */
-default List<Reference> references(Reference entry, byte[] value) { return List.of(); }
+    /** The entries that belong to one with this value. A receipt proves them with it, so that nobody can omit one. */
+    default List<Reference> references(Reference entry, byte[] value) {
+        return List.of();
+    }
 
     /**
      * The roots of the sets ({@code SparseMerkleSet}) that together hold the id of every transaction with this expiry

@@ -113,7 +113,8 @@ public final class ReceiptBuilder {
         Receipt unsealed = new Receipt(start, steps.get(), descent, claim, Hash.ZERO);
         Receipt receipt = unsealed.sealed(StoredForms.seal(unsealed));
         int length = StoredForms.encode(receipt).length;
-        return length <= receipt.maxBytes() ? new Built.Ready(receipt)
+        return length <= receipt.maxBytes()
+                ? new Built.Ready(receipt)
                 : new Built.Impossible("the receipt would have " + length + " bytes, more than " + receipt.maxBytes()
                         + ": begin at a later block");
     }

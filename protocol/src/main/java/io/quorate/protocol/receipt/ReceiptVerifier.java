@@ -1,8 +1,5 @@
 package io.quorate.protocol.receipt;
 
-import io.quorate.protocol.receipt.EntryNames.Reference;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.merkle.MerkleProof;
 import io.quorate.crypto.signature.SignatureScheme;
@@ -11,6 +8,7 @@ import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.receipt.EntryNames.Reference;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
@@ -21,7 +19,9 @@ import io.quorate.protocol.types.Receipt.Step;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VoteKind;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -296,21 +296,26 @@ public final class ReceiptVerifier {
     }
 
     private void check(BlockHeader header, Receipt.Entry entry) throws Refusal {
-checkProof(header, entry);
-Deque<Reference> due = new ArrayDeque<>(references(entry));
-for (Receipt.Entry part : entry.parts()) {
-    require(Check.PARTS, new Reference(part.kind(), part.name()).equals(due.poll()), "a part is missing, out of order, or belongs to another entry");
-    checkProof(header, part);
-    due.addAll(references(part));
-}
-require(Check.PARTS, due.isEmpty(), "a part is missing");
-}
+        checkProof(header, entry);
+        Deque<Reference> due = new ArrayDeque<>(references(entry));
+        for (Receipt.Entry part : entry.parts()) {
+            require(
+                    Check.PARTS,
+                    new Reference(part.kind(), part.name()).equals(due.poll()),
+                    "a part is missing, out of order, or belongs to another entry");
+            checkProof(header, part);
+            due.addAll(references(part));
+        }
+        require(Check.PARTS, due.isEmpty(), "a part is missing");
+    }
 
-private List<Reference> references(Receipt.Entry entry) {
-return entry.value().map(value -> names.references(new Reference(entry.kind(), entry.name()), value)).orElse(List.of());
-}
+    private List<Reference> references(Receipt.Entry entry) {
+        return entry.value()
+                .map(value -> names.references(new Reference(entry.kind(), entry.name()), value))
+                .orElse(List.of());
+    }
 
-private void checkProof(BlockHeader header, Receipt.Entry entry) throws Refusal {
+    private void checkProof(BlockHeader header, Receipt.Entry entry) throws Refusal {
         StateKey key = requirePresent(
                 Check.NAME,
                 names.key(entry.kind(), entry.name()),

@@ -75,26 +75,29 @@ public record Receipt(
      * @param value the entry's bytes; empty if the claim is that there is no entry
      * @param parts the entries of the same state that it refers to, directly or not, breadth first: a decision's votes
      */
-    public record Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof, List<Entry> parts) implements Claim {
+    public record Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof, List<Entry> parts)
+            implements Claim {
         /**
          * Checks the sizes.
- *
- * @throws IllegalArgumentException if the value is too long, or the parts are too many, absent or nested
+         *
+         * @throws IllegalArgumentException if the value is too long, or the parts are too many, absent or nested
          */
         public Entry {
             require(value.map(bytes -> bytes.length).orElse(0) <= MAX_CONTENT_BYTES, "the value is too long");
-require(parts.size() <= MAX_PARTS, "an entry has at most " + MAX_PARTS + " parts");
-require(parts.stream().allMatch(part -> part.value.isPresent() && part.parts.isEmpty()), "a part has a value, and no parts");
-parts = List.copyOf(parts);
-}
+            require(parts.size() <= MAX_PARTS, "an entry has at most " + MAX_PARTS + " parts");
+            require(
+                    parts.stream().allMatch(part -> part.value.isPresent() && part.parts.isEmpty()),
+                    "a part has a value, and no parts");
+            parts = List.copyOf(parts);
+        }
 
-public Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof) {
-this(kind, name, value, proof, List.of());
-}
+        public Entry(String kind, String name, Optional<byte[]> value, SparseMerkleProof proof) {
+            this(kind, name, value, proof, List.of());
+        }
 
-public Entry withParts(List<Entry> others) {
-return new Entry(kind, name, value, proof, others);
-}
+        public Entry withParts(List<Entry> others) {
+            return new Entry(kind, name, value, proof, others);
+        }
     }
 
     /**
@@ -147,11 +150,11 @@ return new Entry(kind, name, value, proof, others);
     }
 
     /** The length that the encoding of this receipt must not exceed. */
-public int maxBytes() {
-return claim instanceof Entry entry && !entry.parts().isEmpty() ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
-}
+    public int maxBytes() {
+        return claim instanceof Entry entry && !entry.parts().isEmpty() ? MAX_BYTES_WITH_PARTS : MAX_BYTES;
+    }
 
-/** A copy with another seal. */
+    /** A copy with another seal. */
     public Receipt sealed(Hash other) {
         return new Receipt(checkpoint, steps, descent, claim, other);
     }

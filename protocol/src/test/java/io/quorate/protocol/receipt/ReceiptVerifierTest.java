@@ -640,7 +640,7 @@ class ReceiptVerifierTest {
         assertThatThrownBy(() -> new Receipt(Optional.empty(), many, List.of(), HONEST.claim(), Hash.ZERO))
                 .isInstanceOf(IllegalArgumentException.class);
         refused(VERIFIER.verify(new byte[Receipt.MAX_BYTES + 1], NO_PIN), Check.FORM);
-refused(VERIFIER.verify(new byte[Receipt.MAX_BYTES_WITH_PARTS + 1], NO_PIN), Check.FORM);
+        refused(VERIFIER.verify(new byte[Receipt.MAX_BYTES_WITH_PARTS + 1], NO_PIN), Check.FORM);
     }
 
     @Test

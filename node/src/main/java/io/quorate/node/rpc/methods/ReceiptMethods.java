@@ -164,8 +164,7 @@ final class ReceiptMethods {
         }
     }
 
-    private Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state)
-            throws RpcException {
+    private Receipt.Claim unexecuted(TransactionId id, BlockTime expiry, StateSnapshot state) throws RpcException {
         Absence absence = new ChainQueries(state).absence(id, expiry);
         if (!(absence instanceof Absence.Proven shown)) {
             throw notProvable(id, absence);

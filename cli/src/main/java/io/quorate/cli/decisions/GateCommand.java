@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.api.text.Durations;
 import io.quorate.api.text.Quoted;
+import io.quorate.chain.module.Names;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.options.ReceiptTrust;
 import io.quorate.cli.options.TrustedOption;
@@ -19,6 +20,7 @@ import io.quorate.client.PolicyVerifier;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Pin;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Receipt;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +126,11 @@ public final class GateCommand implements Callable<Integer> {
         }
         if (policyFile.isGiven() && given.isEmpty()) {
             throw OperatorException.usage("--policy requires --chain: without the genesis nothing can be verified");
+        }
+        // Otherwise the node would choose whose topic is meant.
+        if (given.filter(trust -> trust.genesis().access() == Access.MEMBERS).isPresent()
+                && Names.member(topic).isEmpty()) {
+            throw OperatorException.usage("gate: " + Quoted.of(topic) + " is not a full topic: write MEMBER/NAME");
         }
         Optional<Policy> policy = policyFile.read(trusted);
         Optional<Pin> pin = policy.map(Policy::trusted).orElseGet(trusted::pin);

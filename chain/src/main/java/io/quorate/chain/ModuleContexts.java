@@ -84,6 +84,11 @@ final class ModuleContexts {
         }
 
         @Override
+        public boolean isInstance(String instance) {
+            return get(Members.INSTANCES, instance).isPresent();
+        }
+
+        @Override
         public <S extends Message> S settings(Class<S> type) {
             return type.cast(host.settings());
         }

@@ -10,6 +10,7 @@ import io.quorate.cli.decisions.GateCommand;
 import io.quorate.cli.decisions.OpenCommand;
 import io.quorate.cli.decisions.RegisterCommand;
 import io.quorate.cli.decisions.RevealCommand;
+import io.quorate.cli.decisions.RevokeCommand;
 import io.quorate.cli.decisions.VoteCommand;
 import io.quorate.cli.devnet.DevnetCommand;
 import io.quorate.cli.genesis.GenesisCommand;
@@ -49,6 +50,7 @@ enum Command {
     PEERS,
     DIAGNOSE,
     REGISTER,
+    REVOKE,
     OPEN,
     VOTE,
     COMMIT,
@@ -98,6 +100,7 @@ enum Command {
             case PEERS -> new PeersCommand(terminal);
             case DIAGNOSE -> new DiagnoseCommand(terminal);
             case REGISTER -> new RegisterCommand(terminal);
+            case REVOKE -> new RevokeCommand(terminal);
             case OPEN -> new OpenCommand(terminal);
             case VOTE -> new VoteCommand(terminal);
             case COMMIT -> new CommitCommand(terminal);
@@ -120,7 +123,7 @@ enum Command {
             case RESTART -> new RestartCommand(terminal);
             case FORENSICS -> new ForensicsCommand(terminal);
             case INSPECT -> new InspectCommand(terminal);
-            case BENCH -> new BenchCommand(terminal.out(), terminal.err(), terminal.interactive());
+            case BENCH -> new BenchCommand(terminal);
             case SIMULATE -> new SimulateCommand(terminal);
             case REPLAY -> new ReplayCommand(terminal);
         };

@@ -25,7 +25,7 @@ enum MethodKind {
                     "tx.wait" -> READ;
             case "tx.submit" -> SUBMIT;
             case "kv.put", "module.call" -> SIGNED_WRITE;
-            case "net.peers", "module.list", "rpc.discover" -> QUERY;
+            case "net.peers", "module.list", "system.identity", "rpc.discover" -> QUERY;
             default -> {
                 if (method.startsWith("system.")) {
                     yield SIGNED_WRITE;

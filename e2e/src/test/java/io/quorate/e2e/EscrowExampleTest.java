@@ -43,7 +43,7 @@ class EscrowExampleTest {
         shell = Shell.in(directory);
         FaultyModule.writeJar(directory.resolve("faulty.jar"));
         run("quorate genesis new --development 4 --out genesis.json --module '" + JAR + "' --module faulty.jar"
-                + " --module-settings 'escrow={\"balances\": {\"" + account(alice) + "\": 100}}'");
+                + " --module-settings 'escrow={\"balances\": {\"alice\": 100}}'");
         startAll();
         run(documented("quorate register"));
 
@@ -57,14 +57,14 @@ class EscrowExampleTest {
 
         assertThat(run(documented("quorate vote"))).contains("\"status\":\"PAID\"", "{\"amount\":\"30\"}");
         assertThat(run(documented("quorate receipt")))
-                .contains("proven: escrow/holds \"order-1\" is {", "\"status\":\"PAID\"");
+                .contains("proven: escrow/holds \"alice/order-1\" is {", "\"status\":\"PAID\"");
         theJavaClientVerifiesThePayoutAtTheRestoredNode();
         aNodeWithAnotherResultStopsAndIsNotSlashed();
     }
 
     private void faultsFailTheirTransactionsOnly() throws Exception {
         assertThat(failure("escrow", Map.of("settle", "no id"))).isEqualTo("MALFORMED_OPERATION");
-        assertThat(failure("escrow", Map.of("settle", "order-1"))).isEqualTo("UNDECIDED");
+        assertThat(failure("escrow", Map.of("settle", "alice/order-1"))).isEqualTo("UNDECIDED");
         assertThat(failure("faulty", "throw")).isEqualTo("MODULE_ERROR");
         assertThat(failure("faulty", "exhaust")).isEqualTo("WORK_LIMIT_EXCEEDED");
         await("the exception in the log", () -> log(alice).contains("IllegalStateException: a planted bug"));
@@ -101,7 +101,7 @@ class EscrowExampleTest {
         long paid = height(alice);
         await("the payout at dave", () -> height(dave) >= paid);
         assertThat(run("'" + ChildJava.PROGRAM + "' -cp '" + JAR + ":" + Shell.classPath() + "' example.escrow.Settle "
-                        + dave.client().url() + " genesis.json order-1"))
+                        + dave.client().url() + " genesis.json alice/order-1"))
                 .contains("proven: PAID");
     }
 
@@ -180,17 +180,13 @@ class EscrowExampleTest {
         return nodes.get(member).out() + nodes.get(member).err();
     }
 
-    private static String account(Member member) {
-        return member.keys().account().publicKey().toHex();
-    }
-
     /** The tutorial's block with this command, sent to alice. */
     private String documented(String command) throws IOException {
         String block = Document.of("modules.md").blocks("sh").stream()
                 .filter(each -> each.contains(command))
                 .findFirst()
                 .orElseThrow();
-        return "GENESIS=genesis.json BOB=" + account(members.get(1)) + "\n"
+        return "GENESIS=genesis.json\n"
                 + block.replaceAll(
                         "quorate (?!verify)\\w+", "$0 --rpc " + alice.client().url());
     }

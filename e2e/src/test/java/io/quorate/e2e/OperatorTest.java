@@ -40,7 +40,7 @@ class OperatorTest {
             String register = "quorate register mine --rpc " + client.url();
             Programs.Ran own = shell.run(register);
             assertThat(own.status()).as(own.toString()).isZero();
-            assertThat(own.out()).contains("registered mine");
+            assertThat(own.out()).contains("registered validator-1/mine");
 
             Rpc anonymous = client.with(Optional.empty());
             assertThat(anonymous

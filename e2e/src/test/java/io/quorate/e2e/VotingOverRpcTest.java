@@ -79,9 +79,9 @@ class VotingOverRpcTest {
     void theCommandsInVotingMdWork() throws Exception {
         Document page = Document.of("voting.md");
         List<String> blocks = page.blocks("sh");
-        assertThat(blocks).hasSize(11);
+        assertThat(blocks).hasSize(14);
         List<String> refused = page.blocks("sh refused");
-        assertThat(refused).hasSize(1);
+        assertThat(refused).hasSize(2);
 
         scriptSucceeds(Document.waiting(blocks.get(0)) + blocks.get(1));
         assertThat(scriptSucceeds(blocks.get(2)))
@@ -112,6 +112,11 @@ class VotingOverRpcTest {
                 .containsPattern("vote +globex.cleo +\"approve\"")
                 .contains("proven: decision \"release-7\" is DECIDED");
         assertBallotsArePrivate();
+
+        assertThat(scriptSucceeds(blocks.get(11))).contains("registered alice/eva", "registered alice/ci");
+        assertThat(scriptSucceeds(blocks.get(12))).contains("by member \"alice\"", "decided: \"approve\"");
+        assertThat(runScript(refused.get(1)).err()).contains("NOT_OWNER");
+        assertThat(scriptSucceeds(blocks.get(13))).contains("registered alice/eva in block", "revoked alice/ci");
     }
 
     /** verifying.md, The trusted block. */

@@ -22,6 +22,7 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
     static final Table<Hold> HOLDS = Table.sorted(NAME, "holds", Hold.getDefaultInstance());
 
     static final FailureReason NO_FUNDS = FailureReason.of("NO_FUNDS", "the balance is only {}");
+    static final FailureReason FOREIGN_ID = FailureReason.of("FOREIGN_ID", "the sender may not write the name {}");
     static final FailureReason ID_TAKEN = FailureReason.of("ID_TAKEN", "hold {} exists already");
     static final FailureReason NOT_AGREED =
             FailureReason.of("NOT_AGREED", "{} is not a decision of these electors with the required rules");
@@ -38,7 +39,7 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
                         Hold.getDefaultInstance(),
                         Query.getDefaultInstance())
                 .withTables(BALANCES, HOLDS)
-                .withFailures(NO_FUNDS, ID_TAKEN, NOT_AGREED, NOT_HELD, UNDECIDED);
+                .withFailures(NO_FUNDS, FOREIGN_ID, ID_TAKEN, NOT_AGREED, NOT_HELD, UNDECIDED);
     }
 
     @Override
@@ -52,7 +53,9 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
     @Override
     public void check(Call call) {
         Terms terms = call.getHold();
-        Identifiers.require("the id of a hold", call.hasHold() ? terms.getId() : call.getSettle());
+        for (String part : (call.hasHold() ? terms.getId() : call.getSettle()).split("/", 2)) {
+            Identifiers.require("each part of the id of a hold", part);
+        }
         if (call.hasHold()) {
             checkPayment(terms.getPayee(), terms.getAmount());
         }
@@ -75,10 +78,14 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
     }
 
     private static Hold hold(CallContext context, Terms terms) {
+        // Otherwise one member could occupy the ids of another.
+        if (!context.mayWrite(terms.getId())) {
+            throw FOREIGN_ID.reject(terms.getId());
+        }
         if (context.get(HOLDS, terms.getId()).isPresent()) {
             throw ID_TAKEN.reject(terms.getId());
         }
-        // Anybody can open a topic, with any rules. So it must be opened first, and its rules are checked.
+        // The opener of a topic chooses its rules. So it must be opened first, and its rules are checked.
         Decisions.find(context, terms.getDecision())
                 .map(Decision::rules)
                 .filter(rules -> rules.quorum() == QuorumKind.SUPERMAJORITY && rules.weighting() == Weighting.EQUAL)
@@ -86,7 +93,9 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
                 // An expired decision refunds, so a deadline would let the payer take the amount back without a vote.
                 .filter(rules -> rules.ballot().end().isEmpty())
                 .orElseThrow(() -> NOT_AGREED.reject(terms.getDecision()));
-        String payer = context.sender().toHex();
+        // A member's balance survives a change of its keys. Only its operator keys spend it.
+        String payer =
+                context.isOperator() ? context.member().orElseThrow() : context.sender().toHex();
         add(context, payer, -terms.getAmount());
         return Hold.newBuilder().setTerms(terms).setPayer(payer).build();
     }
@@ -117,8 +126,9 @@ public final class Escrow implements ChainModule<Settings, Call, Hold, Query> {
     }
 
     private static void checkPayment(String account, long amount) {
-        if (!account.matches("[0-9a-f]{64}|[0-9a-f]{68}") || amount <= 0) {
-            throw new IllegalArgumentException("an account is a key in lower-case hex, and an amount is positive");
+        if (!account.matches("[A-Za-z0-9._-]{1,68}") || amount <= 0) {
+            throw new IllegalArgumentException(
+                    "an account is a member's name or a key in lower-case hex, and an amount is positive");
         }
     }
 }

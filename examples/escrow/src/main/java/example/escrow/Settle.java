@@ -5,9 +5,13 @@ import io.quorate.chain.module.Operation;
 import io.quorate.client.About;
 import io.quorate.client.OfflineVerifier;
 import io.quorate.client.QuorateClient;
+import io.quorate.client.RpcConnection;
 import io.quorate.client.TransactionBuilder;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Receipt;
@@ -17,20 +21,24 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A client: settles a hold, and verifies the outcome. Arguments: a node's URL, the genesis file, the hold's id. */
+/**
+ * A client: settles a hold, and verifies the outcome. Arguments: a node's URL, the genesis file, the hold's id and, on a
+ * chain of members, the file of an operator or instance key. QUORATE_PASSPHRASE has its passphrase, and
+ * QUORATE_RPC_TOKEN the node's token.
+ */
 public final class Settle {
     public static void main(String[] arguments) throws Exception {
-        QuorateClient client = QuorateClient.at(arguments[0]);
+        Optional<String> token = Optional.ofNullable(System.getenv("QUORATE_RPC_TOKEN"));
+        QuorateClient client = new QuorateClient(new RpcConnection(arguments[0], Duration.ofSeconds(15), token));
         Genesis genesis = GenesisFormat.read(Path.of(arguments[1]));
         String id = arguments[2];
-        SignatureScheme ed25519 = SignatureSchemes.ed25519();
 
         Hold before = client.query(Escrow.NAME, Query.newBuilder().setHold(id).build(), Hold.getDefaultInstance());
         if (before.getStatus() == Hold.Status.HELD) {
             Transaction transaction = new TransactionBuilder(genesis.chain(), client.expiry(Duration.ofMinutes(2)))
                     .add(Operation.of(
                             Escrow.NAME, Call.newBuilder().setSettle(id).build()))
-                    .sign(ed25519.signer(ed25519.generateSeed(new SecureRandom())));
+                    .sign(arguments.length > 3 ? load(Path.of(arguments[3])) : guest());
             client.submit(transaction, Duration.ofMinutes(1));
         }
 
@@ -41,5 +49,21 @@ public final class Settle {
         }
         System.out.println(
                 "proven: " + Escrow.HOLDS.decode(entry.value().orElseThrow()).getStatus());
+    }
+
+    private static Signer load(Path file) {
+        String name = file.getFileName().toString().replaceFirst("\\.json$", "");
+        Optional<Passphrase> passphrase =
+                Optional.ofNullable(System.getenv("QUORATE_PASSPHRASE")).map(text -> Passphrase.of(text.toCharArray()));
+        return Keystore.openLazily(file.toAbsolutePath().getParent())
+                .load(name, passphrase)
+                .orElseThrow(() -> new IllegalArgumentException("there is no key file " + file))
+                .signer();
+    }
+
+    /** A new key, which only an open chain accepts. */
+    private static Signer guest() {
+        SignatureScheme ed25519 = SignatureSchemes.ed25519();
+        return ed25519.signer(ed25519.generateSeed(new SecureRandom()));
     }
 }

@@ -129,6 +129,33 @@ class EscrowTest {
         assertEquals(95, balance(ALICE));
     }
 
+    @Test
+    void aMemberPaysByItsOperatorKeyAndOnlyUnderItsOwnNames() {
+        Settings settings = Settings.newBuilder().putBalances("acme", 100).build();
+        escrow = ModuleTester.ofMembers(new Escrow(), settings, "acme", "globex");
+        List<String> electors = List.of("acme/buyer", "globex/seller");
+        electors.forEach(elector -> escrow.registerInstance(elector, "order"));
+        DecisionRules rules = new DecisionRules(
+                new Electorate.Listed(electors),
+                QuorumKind.SUPERMAJORITY,
+                Weighting.EQUAL,
+                BallotRule.withoutDeadline());
+        escrow.send("acme/buyer", new QuorumOperation.OpenDecision("acme/order", rules));
+        Terms.Builder terms = Terms.newBuilder().setId("acme/order").setDecision("acme/order");
+        Call hold = Call.newBuilder()
+                .setHold(terms.setPayee("globex").setAmount(30).addAllElectors(electors))
+                .build();
+
+        assertEquals("FOREIGN_ID", escrow.fails("globex", hold).code());
+        assertEquals(Escrow.NO_FUNDS.with(0), escrow.fails("acme/buyer", hold));
+        escrow.call("acme", hold);
+        for (String elector : electors) {
+            escrow.send(elector, new QuorumOperation.CastVote(elector, "acme/order", "pay", Optional.empty()));
+        }
+        escrow.call("globex/seller", settle("acme/order"));
+        assertEquals(List.of(70L, 30L), List.of(balance("acme"), balance("globex")));
+    }
+
     @TestFactory
     Stream<DynamicTest> noFaultCreatesOrLosesMoney() {
         return ModuleCluster.of(new Escrow(), SETTINGS)

@@ -1,5 +1,7 @@
 package io.quorate.ledger;
 
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.store.TableKeys;
 import io.quorate.chain.store.TableReader;
@@ -101,6 +103,7 @@ public record LedgerQueries(ReadableState state) {
         return Decisions.find(tables(), topic).map(decision -> view(decision, now));
     }
 
+    /** A guest's instance. {@link Members#instance} finds those of members. */
     public Optional<InstanceView> instance(String id) {
         return Instance.find(tables(), id)
                 .map(found -> new InstanceView(found.id(), found.key(), found.height(), found.transaction()));
@@ -112,9 +115,19 @@ public record LedgerQueries(ReadableState state) {
                 .map(found -> new ValueView(key, found.value(), found.owner(), found.height()));
     }
 
-    public Usage usage(PublicKey sender) {
-        QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, sender.toHex());
-        KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, sender.toHex());
+    /** What a guest's key holds. */
+    public Usage usage(PublicKey guest) {
+        return usageOf(guest.toHex());
+    }
+
+    /** What a member holds in its namespace, with all its keys. The chain limits its instances, so they count as 0. */
+    public Usage usage(String member) {
+        return usageOf(Holder.idOf(member));
+    }
+
+    private Usage usageOf(String holder) {
+        QuorumProto.Usage quorum = tables().getOrDefault(QuorumTables.USAGE, holder);
+        KvProto.Usage values = tables().getOrDefault(KvModule.USAGE, holder);
         return new Usage(
                 quorum.getInstances(),
                 quorum.getOpenDecisions(),
@@ -125,7 +138,12 @@ public record LedgerQueries(ReadableState state) {
     public Summary summary() {
         QuorumProto.Totals totals = tables().getOrDefault(QuorumTables.TOTALS, "");
         long keys = tables().getOrDefault(KvModule.TOTALS, "").getKeys();
-        return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances(), keys);
+        long ofMembers = new Members(state)
+                .all().stream()
+                        .filter(member -> !member.getExpelled())
+                        .mapToLong(member -> member.getInstanceKeys().getActive())
+                        .sum();
+        return new Summary(totals.getDecisions(), totals.getDecided(), totals.getInstances() + ofMembers, keys);
     }
 
     /**
@@ -139,7 +157,7 @@ public record LedgerQueries(ReadableState state) {
     public List<DecisionSummary> latestDecisions(BlockTime now, long skip, int limit) {
         requirePage(skip, limit);
         List<DecisionSummary> page = new ArrayList<>();
-        long number = summary().decisions() - 1 - skip;
+        long number = tables().getOrDefault(QuorumTables.TOTALS, "").getDecisions() - 1 - skip;
         for (; number >= 0 && page.size() < Math.min(limit, MAX_PAGE); number--) {
             page.add(Decisions.at(tables(), number)
                     .map(decision -> summaryOf(decision, now))

@@ -1,7 +1,7 @@
 package io.quorate.ledger;
 
 /**
- * A sender's use of the resources that are limited per sender (ledger.md, Decisions).
+ * A member's or guest's use of its quotas (ledger.md, Decisions).
  *
  * @param instances instances registered
  * @param openDecisions decisions opened and not yet closed

@@ -19,6 +19,7 @@ import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -65,7 +66,11 @@ final class LedgerTestChain {
 
     /** A chain with the validators alice, bob and charlie and these stakes. */
     LedgerTestChain(LedgerTerms limits, long alice, long bob, long charlie) {
-        genesis = limited(limits, genesis(time, alice, bob, charlie));
+        this(limits, Access.OPEN, alice, bob, charlie);
+    }
+
+    LedgerTestChain(LedgerTerms limits, Access access, long alice, long bob, long charlie) {
+        genesis = limited(limits, genesis(time, alice, bob, charlie)).withAccess(access);
         ledger = ledger(limits, genesis);
         Execution execution = ledger.genesis(genesis);
         store(execution.changes());

@@ -2,10 +2,12 @@ package io.quorate.testkit;
 
 import com.google.protobuf.Message;
 import io.quorate.chain.Chain;
+import io.quorate.chain.members.KeyPossession;
 import io.quorate.chain.module.ChainModule;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Failure;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.chain.module.StateReader;
@@ -20,6 +22,7 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateKey;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
@@ -53,7 +56,7 @@ import java.util.stream.Stream;
  *
  * <p>Each transaction is a block, one second after the last. Every block is executed twice, in different milliseconds of the
  * real clock; a difference fails the test and names the first key that differs. So does an exception in {@code beginBlock}.
- * Senders are any names: see {@link #account}. Not thread-safe.
+ * Senders are any names (see {@link #account}) of guests, or {@linkplain #ofMembers of members}. Not thread-safe.
  */
 public final class ModuleTester<C extends Message, R extends Message, Q extends Message> {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -73,7 +76,7 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
     private List<Event> events = List.of();
     private long salt;
 
-    private ModuleTester(ChainModule<?, C, R, Q> module, ModuleSpec spec) {
+    private ModuleTester(ChainModule<?, C, R, Q> module, ModuleSpec spec, Access access, List<String> members) {
         this.schema = module.schema();
         this.genesis = new Genesis(
                         new ChainId(Hash.ZERO),
@@ -85,8 +88,11 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
                         SECOND,
                         Duration.ofDays(1),
                         new BlockLimits(1 << 20, 5_000),
-                        List.of(new Genesis.Member(
-                                "validator", account("consensus key"), account("validator"), new VotingPower(100))))
+                        members.stream()
+                                .map(name -> new Genesis.Member(
+                                        name, account("consensus key of " + name), account(name), new VotingPower(100)))
+                                .toList())
+                .withAccess(access)
                 .withModules(
                         Stream.concat(Ledger.SPECS.stream(), Stream.of(spec)).toList());
         this.chain = new Chain(
@@ -98,20 +104,43 @@ public final class ModuleTester<C extends Message, R extends Message, Q extends 
         commit(() -> chain.genesis(genesis));
     }
 
-    /** Starts a chain with the module's default settings. */
+    /** Starts an open chain with the module's default settings. */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
             ChainModule<S, C, R, Q> module) {
         return of(module, module.schema().settings());
     }
 
     /**
-     * Starts a chain with these settings.
+     * Starts an open chain with these settings.
      *
      * @throws IllegalArgumentException if the module rejects them
      */
     public static <S extends Message, C extends Message, R extends Message, Q extends Message> ModuleTester<C, R, Q> of(
             ChainModule<S, C, R, Q> module, S settings) {
-        return new ModuleTester<>(module, module.schema().spec(settings));
+        return new ModuleTester<>(module, module.schema().spec(settings), Access.OPEN, List.of("validator"));
+    }
+
+    /**
+     * Starts a chain that only these members write to, each with a stake of 100. A member's name is the sender for its operator key.
+     *
+     * @throws IllegalArgumentException if the module rejects the settings
+     */
+    public static <S extends Message, C extends Message, R extends Message, Q extends Message>
+            ModuleTester<C, R, Q> ofMembers(ChainModule<S, C, R, Q> module, S settings, String... members) {
+        return new ModuleTester<>(module, module.schema().spec(settings), Access.MEMBERS, List.of(members));
+    }
+
+    /**
+     * Registers {@code member/name}, which is then the sender for that instance's key.
+     *
+     * @param prefixes of the names that it may write, without the member
+     */
+    public void registerInstance(String instance, String... prefixes) {
+        String member = Names.member(Names.requireFull("an instance", instance)).orElseThrow();
+        send(
+                member,
+                KeyPossession.registerInstance(
+                        instance, scheme.signerOf(instance), account(member), List.of(prefixes)));
     }
 
     /** The account of a sender's name, here and in a {@link ModuleCluster}. */

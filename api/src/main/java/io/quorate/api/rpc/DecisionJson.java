@@ -71,6 +71,10 @@ public record DecisionJson(
             @Doc("the same as in rules") int totalInstances,
             @Doc("the same as required in rules") long quorum,
             @Doc("the key that opened it") PublicKey opener,
+
+            @Doc("the member that opened it; omitted for a guest")
+            Optional<String> openerMember,
+
             @Doc("the block that opened it") Height openedHeight,
             @Doc("that block's time") BlockTime openedTimeMillis,
             @Doc("the transaction that opened it") TransactionId openedTxId,
@@ -83,6 +87,7 @@ public record DecisionJson(
                     rules.totalInstances(),
                     rules.required(),
                     opening.opener(),
+                    opening.member(),
                     opening.height(),
                     opening.time(),
                     opening.transaction(),

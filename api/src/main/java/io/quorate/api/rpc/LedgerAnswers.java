@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -22,11 +23,40 @@ public final class LedgerAnswers {
             @Doc("id of the transaction") TransactionId txId,
             @Doc(AsOf.DOC) AsOf asOf) {}
 
-    public record Registered(
-            @Doc("true") boolean registered,
-            @Doc("the key that votes for the instance") PublicKey publicKey,
+    /** Whose a key is. */
+    public record Identity(
+            @Doc("who may write to the chain") Access access,
+            @Doc("the key, or its address if it is long") PublicKey publicKey,
+
+            @Doc("the member that it belongs to; omitted if there is none")
+            Optional<String> member,
+
+            @Doc("that member's owner key, which a proof of possession names")
+            Optional<PublicKey> ownerKey,
+
+            @Doc("whether it is an operator key") boolean operator,
+            @Doc("the instance that it votes for") Optional<String> instanceId,
+
+            @Doc("the prefixes, within the namespace, under which that instance may write")
+            List<String> prefixes,
+
+            @Doc("whether it is revoked") boolean revoked) {}
+
+    public record Revoked(
+            @Doc("the instance's full name") String instanceId,
             @Doc("height of the block with the transaction") Height height,
             @Doc("id of the transaction") TransactionId txId) {}
+
+    public record Registered(
+            @Doc("true") boolean registered,
+            @Doc("the instance's full name") String instanceId,
+            @Doc("the key that votes for the instance") PublicKey publicKey,
+
+            @Doc("height of the block with the transaction; omitted if a member's instance was registered before")
+            Optional<Height> height,
+
+            @Doc("id of the transaction; omitted with height")
+            Optional<TransactionId> txId) {}
 
     public record State(
             @Doc("the same as asOf.height") Height height,
@@ -41,8 +71,19 @@ public final class LedgerAnswers {
     public record Instance(
             @Doc("its id") String instanceId,
             @Doc("the key that votes for it") PublicKey publicKey,
-            @Doc("the block that registered it") Height height,
-            @Doc("the transaction that registered it") TransactionId txId,
+
+            @Doc("for a guest's: the block that registered it")
+            Optional<Height> height,
+
+            @Doc("for a guest's: the transaction that registered it")
+            Optional<TransactionId> txId,
+
+            @Doc("for a member's: the prefixes under which it may write")
+            Optional<List<String>> prefixes,
+
+            @Doc("for a member's: whether its key is revoked")
+            Optional<Boolean> revoked,
+
             @Doc("its vote on the requested decision") Optional<DecisionJson.VoteJson> vote) {}
 
     public record Totals(
@@ -50,7 +91,10 @@ public final class LedgerAnswers {
             @Doc("the hash of its genesis") ChainId chainId,
             @Doc("number of decisions") long decisions,
             @Doc("decisions with a result") long decided,
-            @Doc("registered instances") long instances,
+
+            @Doc("registered instances, without revoked ones")
+            long instances,
+
             @Doc("number of keys in the key-value store") long keys,
 
             @Doc("this page of decisions, the latest first") @Values(max = DecisionJson.PAGE)
@@ -60,7 +104,10 @@ public final class LedgerAnswers {
             @Doc("the key") String key,
             @Doc("the value, if its bytes are UTF-8") Optional<String> value,
             @Doc("the value's bytes") Bytes valueHex,
-            @Doc("the key that may change it") PublicKey owner,
+
+            @Doc("the key that last wrote it; outside a member's namespace, the only one that may change it")
+            PublicKey owner,
+
             @Doc("the block that last wrote it") Height height,
             @Doc(AsOf.DOC) AsOf asOf) {}
 

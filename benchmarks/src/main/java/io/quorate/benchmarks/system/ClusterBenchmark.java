@@ -46,8 +46,8 @@ public final class ClusterBenchmark implements Callable<Integer> {
             names = "--chain",
             split = ",",
             paramLabel = "CHAIN",
-            description = "Chains of alice, bob, charlie and dave, measured in turns. Default: " + MeasuredCluster.CHAIN
-                    + ".")
+            description = "Chains of alice, bob, charlie and dave, or " + MeasuredCluster.TESTNET
+                    + " for a new network of members; measured in turns. Default: " + MeasuredCluster.CHAIN + ".")
     private List<String> chains = List.of(MeasuredCluster.CHAIN);
 
     @Option(

@@ -23,11 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The validators of a development chain, each a process of the same build, on free loopback ports and with a temporary
+ * The validators of a development chain or of a new {@link #TESTNET}, each a process of the same build, on free loopback ports and with a temporary
  * base path. They have the options that the launcher gives every node.
  */
 final class MeasuredCluster implements AutoCloseable {
@@ -43,6 +44,9 @@ final class MeasuredCluster implements AutoCloseable {
 
     /** The chain, unless another one is chosen. */
     static final String CHAIN = "local4";
+
+    /** In place of a chain: a network of {@code quorate testnet}, which only its members may write to. */
+    static final String TESTNET = "testnet";
 
     /** The rate that the last search found; 0 if none. */
     double highestRate;
@@ -68,7 +72,7 @@ final class MeasuredCluster implements AutoCloseable {
      * The cluster of a source tree, which is built first if need be. No validator runs yet.
      *
      * @param generator the source tree whose {@code quorate bench} makes the load
-     * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave
+     * @param chain the name or the genesis file of a chain whose validators are alice, bob, charlie and dave; or {@link #TESTNET}
      */
     static MeasuredCluster of(Path build, Path generator, String chain) throws IOException, InterruptedException {
         MeasuredCluster cluster = new MeasuredCluster(build, generator, chain);
@@ -94,6 +98,22 @@ final class MeasuredCluster implements AutoCloseable {
                 // Another process has it.
             }
         }
+        if (isTestnet() && Files.notExists(testnet())) {
+            var unused = command(
+                    "testnet",
+                    "--validators",
+                    Integer.toString(SIZE),
+                    "--output",
+                    testnet().toString(),
+                    "--hosts",
+                    "127.0.0.1",
+                    "--ports",
+                    portList(0),
+                    "--rpc-ports",
+                    portList(1),
+                    "--prometheus-ports",
+                    portList(2));
+        }
         for (int i = 0; i < SIZE; i++) {
             start(i);
         }
@@ -102,8 +122,40 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
+    private boolean isTestnet() {
+        return chain.equals(TESTNET);
+    }
+
+    private Path testnet() {
+        return directory.path().resolve(TESTNET);
+    }
+
+    private String testnetFile(int index, String file) {
+        return testnet().resolve(name(index)).resolve(file).toString();
+    }
+
+    /** The ports of all validators for one purpose. */
+    private String portList(int purpose) {
+        return ports.subList(purpose * SIZE, (purpose + 1) * SIZE).stream()
+                .map(Object::toString)
+                .collect(Collectors.joining(","));
+    }
+
+    private String name(int index) {
+        return isTestnet() ? "validator-" + (index + 1) : KEYS.get(index).id();
+    }
+
     /** Starts a validator, for the first time or again. */
     void start(int index) throws IOException {
+        List<String> command = isTestnet()
+                ? List.of("node", "--config", testnetFile(index, "node.toml"), "--exit-with-parent")
+                : developmentNode(index);
+        ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(
+                directory.path().resolve(name(index) + ".log").toFile());
+        validators[index] = run(command, log);
+    }
+
+    private List<String> developmentNode(int index) {
         DevelopmentKeys keys = KEYS.get(index);
         String bootnode = "/ip4/127.0.0.1/tcp/" + ports.get(0) + "/p2p/"
                 + PeerIds.of(KEYS.get(0).node().publicKey());
@@ -118,9 +170,7 @@ final class MeasuredCluster implements AutoCloseable {
         if (index > 0) {
             command.addAll(List.of("--bootnodes", bootnode));
         }
-        ProcessBuilder.Redirect log = ProcessBuilder.Redirect.appendTo(
-                directory.path().resolve(keys.id() + ".log").toFile());
-        validators[index] = run(command, log);
+        return command;
     }
 
     private synchronized Process run(List<String> arguments, ProcessBuilder.Redirect output) throws IOException {
@@ -165,7 +215,7 @@ final class MeasuredCluster implements AutoCloseable {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.holds()) {
             if (!validators[index].isAlive() || System.nanoTime() > end) {
-                String name = KEYS.get(index).id();
+                String name = name(index);
                 String why = validators[index].isAlive()
                         ? " within " + TIMEOUT.toSeconds() + " s"
                         : ": it ended with status " + validators[index].exitValue();
@@ -185,7 +235,7 @@ final class MeasuredCluster implements AutoCloseable {
     /** Whether the first validator has received a vote of another since a time of {@link System#nanoTime}. */
     private boolean hasVoted(int index, long since) throws InterruptedException {
         for (JsonNode validator : call(0, "consensus.validators").path("validators")) {
-            if (validator.path("name").asText().equals(KEYS.get(index).id())) {
+            if (validator.path("name").asText().equals(name(index))) {
                 long ago = validator.at("/lastVote/agoMillis").asLong(Long.MAX_VALUE);
                 return ago < TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since);
             }
@@ -196,11 +246,19 @@ final class MeasuredCluster implements AutoCloseable {
     /** The result of a call; a missing node if there is no answer. */
     private JsonNode call(int index, String method) throws InterruptedException {
         try {
-            return new RpcConnection(url(index), Duration.ofSeconds(10), Optional.empty())
+            return new RpcConnection(url(index), Duration.ofSeconds(10), token(index))
                     .call(method, JsonNodeFactory.instance.objectNode(), Duration.ZERO);
         } catch (IOException | RpcErrorException e) {
             return MissingNode.getInstance();
         }
+    }
+
+    /** The token that a node of a testnet writes at each start. */
+    private Optional<String> token(int index) throws IOException {
+        return isTestnet()
+                ? Optional.of(Files.readString(Path.of(testnetFile(index, "data/rpc-token")))
+                        .strip())
+                : Optional.empty();
     }
 
     private String url(int index) {
@@ -219,6 +277,13 @@ final class MeasuredCluster implements AutoCloseable {
     /** Starts a load in the background. */
     Process bench(List<String> urls, Duration warmup, Duration duration, String... options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("bench", "--json"));
+        if (Files.exists(testnet())) {
+            // Each member has its own quota, and its own share of the mempool.
+            for (int index = 0; index < SIZE; index++) {
+                arguments.addAll(List.of("--key", testnetFile(index, "data/keystore/account.json")));
+                arguments.addAll(List.of("--passphrase-file", testnetFile(index, "passphrase")));
+            }
+        }
         arguments.addAll(List.of("--warmup", warmup.toSeconds() + "s", "--duration", duration.toSeconds() + "s"));
         arguments.addAll(List.of(options));
         urls.forEach(url -> arguments.addAll(List.of("--rpc", url)));

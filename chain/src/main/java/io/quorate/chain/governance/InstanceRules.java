@@ -15,6 +15,7 @@ import io.quorate.chain.proto.MembersProto.RegisterInstance;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.chain.staking.StakingContext;
 import io.quorate.crypto.signature.PublicKey;
+import java.util.List;
 import java.util.function.Function;
 
 /** The calls of the chain's module "members": an operator key registers and revokes its member's instances. */
@@ -41,6 +42,19 @@ public final class InstanceRules {
         }
     }
 
+    /**
+     * Returns the prefixes of an instance.
+     *
+     * @throws IllegalArgumentException if they are too many or too long
+     */
+    public static List<String> requirePrefixes(List<String> prefixes) {
+        Governance.require(
+                prefixes.size() <= MAX_PREFIXES
+                        && prefixes.stream().allMatch(prefix -> Encoding.utf8(prefix).length <= MAX_PREFIX_BYTES),
+                "an instance has at most " + MAX_PREFIXES + " prefixes of " + MAX_PREFIX_BYTES + " bytes");
+        return prefixes;
+    }
+
     private static MembersProto.Call parse(ByteString encoded) {
         return Encoding.decodeStrictly(MembersProto.Call.getDefaultInstance(), encoded);
     }
@@ -60,11 +74,7 @@ public final class InstanceRules {
                         : call.getRevokeInstance().getName());
         if (call.hasRegisterInstance()) {
             var unused = Members.key(register.getKey());
-            Governance.require(
-                    register.getPrefixesCount() <= MAX_PREFIXES
-                            && register.getPrefixesList().stream()
-                                    .allMatch(prefix -> Encoding.utf8(prefix).length <= MAX_PREFIX_BYTES),
-                    "an instance has at most " + MAX_PREFIXES + " prefixes of " + MAX_PREFIX_BYTES + " bytes");
+            requirePrefixes(register.getPrefixesList());
         }
         return context -> {
             Member member = Governance.operatorsMember(context);

@@ -11,6 +11,11 @@ public final class Names {
         return member + "/" + name;
     }
 
+    /** A name without a slash in the member's namespace, if there is a member; any other name as it is. */
+    public static String complete(Optional<String> member, String name) {
+        return name.indexOf('/') < 0 ? member.map(own -> of(own, name)).orElse(name) : name;
+    }
+
     /** What precedes the first slash; empty if the name has none. */
     public static Optional<String> member(String name) {
         int slash = name.indexOf('/');

@@ -26,6 +26,9 @@ public interface ReadContext extends StateReader {
     /** The address of the key of a member's instance, by its full name; empty if it has none, or a revoked one. */
     Optional<PublicKey> instanceKey(String instance);
 
+    /** Whether a member has ever registered an instance of this full name. Its key may be revoked. */
+    boolean isInstance(String instance);
+
     /** The chain whose state this one inherited by {@code quorate restart}, if any. */
     Optional<ChainId> previousChain();
 

@@ -3,7 +3,9 @@ package io.quorate.cli.audit;
 import io.quorate.api.receipt.ReceiptJson;
 import io.quorate.cli.options.TrustedOption;
 import io.quorate.cli.rpc.ConsistencyOptions;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.NodeOptions;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.About;
 import io.quorate.crypto.hash.Hash;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  quorate receipt --decision upgrade-7 --out receipt.json",
             "  quorate receipt --key colour > receipt.json",
-            "  quorate receipt --table escrow/holds --key order-1 --out payout.json",
+            "  quorate receipt --table escrow/holds --key acme/order-1 --out payout.json",
             "  quorate receipt --tx ID --expiry 2026-11-30T21:00:00Z --out never.json"
         })
 public final class ReceiptCommand implements Callable<Integer> {
@@ -131,16 +133,27 @@ public final class ReceiptCommand implements Callable<Integer> {
         }
     }
 
+    /** A receipt holds the full name, and is checked against the request. */
+    private static About completed(About about, RpcClient rpc) throws InterruptedException {
+        if (about instanceof About.Decision decision) {
+            return new About.Decision(Namespace.ofNode(rpc).complete(decision.topic()));
+        }
+        return about instanceof About.Key key
+                ? new About.Key(Namespace.ofNode(rpc).complete(key.key()))
+                : about;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         if (protobuf && out.isEmpty()) {
             throw OperatorException.usage("--protobuf requires --out FILE: the output is binary");
         }
         Optional<Pin> pin = trusted.pin();
-        About about = subject.about();
-        Receipt receipt = consistency
-                .forRead(node.client())
-                .typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
+        About given = subject.about();
+        RpcClient rpc = node.client();
+        About about = completed(given, rpc);
+        Receipt receipt =
+                consistency.forRead(rpc).typed("chain.receipt", client -> client.receipt(about, pin.map(Pin::height)));
         if (pin.isPresent() && !pin.get().isIn(receipt)) {
             throw OperatorException.failure(
                     "the node's receipt does not include the trusted block: check --trusted; if it is"

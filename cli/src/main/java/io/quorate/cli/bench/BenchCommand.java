@@ -4,11 +4,14 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.quorate.api.text.Durations;
 import io.quorate.cli.bench.BenchOptions.Pace;
+import io.quorate.cli.options.KeyFiles;
 import io.quorate.cli.rpc.CredentialOptions;
 import io.quorate.cli.rpc.Credentials;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.client.RpcConnection;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +40,8 @@ import picocli.CommandLine.Spec;
         name = "bench",
         header = "Generate load over RPC, and measure latency and throughput.",
         description = {
-            "Transactions are signed locally with new keys and write random values. Latency is measured"
+            "Transactions are signed locally and write random values. On an open chain new keys sign them;"
+                    + " a chain of members needs --key. Latency is measured"
                     + " from a transaction's scheduled send time until the node reports it final and durable. With"
                     + " --clients, each client sends its next transaction when the previous one is final (closed"
                     + " loop); with --rate, transactions are sent at a fixed rate (open loop)."
@@ -46,12 +51,18 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  quorate bench                                       one client against the local node",
             "  quorate bench --rate 2000 --duration 30s --rpc http://127.0.0.1:9944 --rpc http://127.0.0.1:9945",
+            "  quorate bench --key net/validator-1/data/keystore/account.json \\",
+            "      --passphrase-file net/validator-1/passphrase      on a network of quorate testnet",
             "  quorate bench --clients 64 --operations 16 --json --out result.json"
         })
 public final class BenchCommand implements Callable<Integer> {
     private static final int MAX_OPERATIONS = 256;
     private static final int MAX_SENDERS = 10_000;
     private static final int OPEN_SENDERS = 16;
+
+    /** All are looked up in one batch of calls. */
+    private static final int MAX_KEY_FILES = 64;
+
     private static final double MAX_RATE = 1_000_000;
 
     /** Below the default limit of connections to a node, 1,000. */
@@ -63,6 +74,7 @@ public final class BenchCommand implements Callable<Integer> {
     /** The maximum wait of {@code tx.submit}. */
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
 
+    private final Terminal terminal;
     private final PrintStream out;
     private final PrintStream err;
     private final boolean interactive;
@@ -84,12 +96,27 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Number of closed-loop clients; with --rate, number of signing keys. Default: 1; with"
-                    + " --rate, 16.")
+            description =
+                    "Number of closed-loop clients; with --rate, number of senders. Default: 1; with" + " --rate, 16.")
     private Optional<Integer> clients = Optional.empty();
 
     @Option(names = "--rate", paramLabel = "R", description = "Total transactions per second (open loop).")
     private Optional<Double> rate = Optional.empty();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description =
+                    "Sign with this operator or instance key, and write under MEMBER/bench/ or the instance's first"
+                            + " prefix. The values stay, and count against the member's quota. May be repeated.")
+    private List<Path> keyFiles = List.of();
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "File with the passphrase of --key: one for all keys, or one for each. Default:"
+                    + " QUORATE_PASSPHRASE, or a prompt.")
+    private List<Path> passphraseFiles = List.of();
 
     @Option(
             names = "--size",
@@ -116,7 +143,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--scheme",
             paramLabel = "SCHEME",
             defaultValue = "ed25519",
-            description = "Transaction signature scheme: ed25519 (default), or the chain's scheme.")
+            description = "Signature scheme of the new keys: ed25519 (default), or the chain's scheme.")
     private String scheme = "";
 
     @Option(
@@ -147,15 +174,12 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "FILE", description = "Also write the result to this file as JSON.")
     private Optional<Path> file = Optional.empty();
 
-    /**
-     * Creates the command for picocli.
-     *
-     * @param interactive whether {@code out} is a terminal; only then is progress shown, on {@code err}
-     */
-    public BenchCommand(PrintStream out, PrintStream err, boolean interactive) {
-        this.out = out;
-        this.err = err;
-        this.interactive = interactive;
+    /** Creates the command for picocli. Progress is shown only on an interactive terminal. */
+    public BenchCommand(Terminal terminal) {
+        this.terminal = terminal;
+        this.out = terminal.out();
+        this.err = terminal.err();
+        this.interactive = terminal.interactive();
     }
 
     @Override
@@ -224,6 +248,12 @@ public final class BenchCommand implements Callable<Integer> {
                 "--operations",
                 "between 1 and " + MAX_OPERATIONS);
         check(problems, keys >= 1, "--keys", "at least 1");
+        check(problems, keyFiles.size() <= MAX_KEY_FILES, "--key", "given at most " + MAX_KEY_FILES + " times");
+        check(
+                problems,
+                passphraseFiles.size() == keyFiles.size() || passphraseFiles.size() <= Math.min(1, keyFiles.size()),
+                "--passphrase-file",
+                "given once for all --key, or once for each");
         Optional<SignatureScheme> signing = SignatureSchemes.byId(scheme);
         check(problems, signing.isPresent(), "--scheme", "one of " + String.join(", ", SignatureSchemes.IDS));
         BenchOptions.Times times = new BenchOptions.Times(
@@ -238,10 +268,23 @@ public final class BenchCommand implements Callable<Integer> {
                 nodes,
                 pace,
                 senders,
+                signers(),
                 new BenchWorkload.Shape(
                         size, operations, keys, signing.orElseThrow().newest()),
                 times,
                 transactionTimeout);
+    }
+
+    private List<Signer> signers() {
+        return IntStream.range(0, keyFiles.size())
+                .mapToObj(at -> KeyFiles.load(
+                        "--key",
+                        keyFiles.get(at),
+                        passphraseFiles.stream()
+                                .skip(passphraseFiles.size() > 1 ? at : 0)
+                                .findFirst(),
+                        terminal))
+                .toList();
     }
 
     private static void check(List<String> problems, boolean good, String option, String range) {

@@ -1,5 +1,6 @@
 package io.quorate.cli.bench;
 
+import io.quorate.crypto.signature.Signer;
 import java.time.Duration;
 import java.util.List;
 
@@ -7,14 +8,22 @@ import java.util.List;
  * Options of a benchmark run.
  *
  * @param pace how the load is generated
- * @param senders number of signing keys
+ * @param senders number of senders, each with keys of the store of its own
+ * @param signers the keys that the senders share; if there are none, each gets a new one
  * @param timeout maximum time for a transaction to become final
  */
 record BenchOptions(
-        List<NodeAddress> nodes, Pace pace, int senders, BenchWorkload.Shape shape, Times times, Duration timeout) {
-    /** Copies the list. */
+        List<NodeAddress> nodes,
+        Pace pace,
+        int senders,
+        List<Signer> signers,
+        BenchWorkload.Shape shape,
+        Times times,
+        Duration timeout) {
+    /** Copies the lists. */
     BenchOptions {
         nodes = List.copyOf(nodes);
+        signers = List.copyOf(signers);
     }
 
     /** How the load is generated. */

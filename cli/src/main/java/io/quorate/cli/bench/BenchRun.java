@@ -5,8 +5,10 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.quorate.cli.bench.BenchOptions.Pace;
 import io.quorate.cli.bench.ChainProbe.Found;
 import io.quorate.cli.rpc.RpcClient;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.OperatorException;
 import io.quorate.node.transport.Transport;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Runs one benchmark: asks the nodes for their chain, generates the load and collects the measurement. Blocks the
@@ -113,7 +116,11 @@ record BenchRun(
             }
             NettyHttpPool pool = new NettyHttpPool(node, address, loop, connections());
             nodes.put(pool, node);
-            answers.put(pool, onLoop(() -> ChainProbe.ask(pool)));
+            answers.put(
+                    pool,
+                    onLoop(() -> ChainProbe.ask(
+                            pool,
+                            options.signers().stream().map(Signer::publicKey).toList())));
         }
         Map<NettyHttpPool, Found.Chain> chains = new LinkedHashMap<>();
         String advice = "start a node, or specify another with --rpc URL";
@@ -158,10 +165,26 @@ record BenchRun(
         long start = System.nanoTime();
         Supplier<BlockTime> expiry = () -> base.plus(Duration.ofNanos(System.nanoTime() - start));
         try {
-            return new BenchWorkload(options.shape(), chain.id(), expiry, options.senders(), new SecureRandom());
+            return new BenchWorkload(options.shape(), chain.id(), expiry, senders(chain), new SecureRandom());
         } catch (IllegalArgumentException e) {
             throw OperatorException.usage("--size or --operations is too large: " + e.getMessage());
         }
+    }
+
+    private List<BenchSender> senders(Found.Chain chain) {
+        List<Signer> signers = options.signers();
+        if (signers.isEmpty() && chain.access() == Access.MEMBERS) {
+            throw OperatorException.usage(
+                    "only members write to this chain: pass an operator or instance key with --key FILE,"
+                            + " such as keystore/account.json in a node's base path");
+        }
+        SecureRandom random = new SecureRandom();
+        return IntStream.range(0, Math.max(options.senders(), signers.size()))
+                .mapToObj(at -> signers.isEmpty()
+                        ? BenchSender.guest(options.shape().scheme(), random)
+                        : BenchSender.of(
+                                signers.get(at % signers.size()), chain.keys().get(at % signers.size()), random))
+                .toList();
     }
 
     private int presignedCount(int transactionBytes) {

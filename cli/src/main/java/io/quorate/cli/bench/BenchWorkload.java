@@ -15,17 +15,15 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Creates signed transactions that write random values. Senders are used round-robin. Each has a fresh key and
- * overwrites a fixed set of keys, so that the chain's state stops growing. Thread-safe.
+ * Creates signed transactions that write random values. Senders are used round-robin. Each overwrites a fixed set of
+ * new keys, so that the chain's state stops growing. Thread-safe.
  */
 final class BenchWorkload implements Supplier<SignedTransaction> {
-    private static final int NAME_DIGITS = 16;
 
     private final Shape shape;
     private final ChainId chain;
     private final Supplier<BlockTime> expiry;
-    private final List<Signer> senders = new ArrayList<>();
-    private final List<String> prefixes = new ArrayList<>();
+    private final List<BenchSender> senders;
     private final SplittableRandom random;
     private long count;
 
@@ -35,27 +33,23 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
      * @param valueBytes length of each value
      * @param operations number of values
      * @param keys number of keys that each sender writes before it writes them again
-     * @param scheme of its signature
+     * @param scheme of the keys that are made for guests
      */
     record Shape(int valueBytes, int operations, int keys, SignatureScheme scheme) {}
 
     /**
-     * Creates the senders' keys.
+     * Checks that a transaction can be made.
      *
      * @param expiry supplies the expiry of a transaction made now
      * @throws IllegalArgumentException if a transaction of this shape would exceed a limit; the message says which
      */
-    BenchWorkload(Shape shape, ChainId chain, Supplier<BlockTime> expiry, int senders, SecureRandom random) {
+    BenchWorkload(
+            Shape shape, ChainId chain, Supplier<BlockTime> expiry, List<BenchSender> senders, SecureRandom random) {
         this.shape = shape;
         this.chain = chain;
         this.expiry = expiry;
         this.random = new SplittableRandom(random.nextLong());
-        SignatureScheme scheme = shape.scheme();
-        for (int i = 0; i < senders; i++) {
-            Signer signer = scheme.signer(scheme.generateSeed(random));
-            this.senders.add(signer);
-            prefixes.add("bench/" + signer.publicKey().toHex().substring(0, NAME_DIGITS) + "/");
-        }
+        this.senders = List.copyOf(senders);
         var unused = transaction();
     }
 
@@ -72,10 +66,10 @@ final class BenchWorkload implements Supplier<SignedTransaction> {
         for (int i = 0; i < shape.operations(); i++) {
             byte[] value = new byte[shape.valueBytes()];
             random.nextBytes(value);
-            String key = prefixes.get(sender) + (firstKey + i) % shape.keys();
+            String key = senders.get(sender).prefix() + (firstKey + i) % shape.keys();
             operations.add(new KvOperation.PutValue(key, Bytes.of(value), Optional.empty()).encode());
         }
-        Signer signer = senders.get(sender);
+        Signer signer = senders.get(sender).signer();
         Transaction.Draft draft = new Transaction.Draft(
                 chain, signer.publicKey(), new Transaction.Salt(random.nextLong(), number), expiry.get(), operations);
         return draft.signed(signer.sign(draft.signingBytes()));

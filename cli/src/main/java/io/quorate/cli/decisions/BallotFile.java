@@ -57,7 +57,7 @@ record BallotFile(
     /** The file of a ballot: one for each chain, decision and instance. */
     static Path file(Path directory, ChainId chain, String decision, String instance) {
         Hash name = Sha256.hash((chain + "\n" + instance + "\n" + decision).getBytes(StandardCharsets.UTF_8));
-        return directory.resolve(instance + "-" + name.toHex().substring(0, 16) + ".ballot.json");
+        return directory.resolve(instance.replace('/', '.') + "-" + name.toHex().substring(0, 16) + ".ballot.json");
     }
 
     /**

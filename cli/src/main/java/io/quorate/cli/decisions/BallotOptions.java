@@ -1,6 +1,9 @@
 package io.quorate.cli.decisions;
 
+import io.quorate.cli.rpc.Namespace;
+import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
+import io.quorate.cli.transactions.AccountClient;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -30,6 +33,13 @@ final class BallotOptions {
 
     String decision() {
         return decision;
+    }
+
+    /** Replaces the names by their full forms, which the commitment covers. */
+    void complete(RpcClient client, Optional<AccountClient> account) throws InterruptedException {
+        Namespace own = account.isPresent() ? account.get().namespace() : Namespace.ofNode(client);
+        instance = own.complete(instance);
+        decision = own.complete(decision);
     }
 
     Path directory(Terminal terminal) {

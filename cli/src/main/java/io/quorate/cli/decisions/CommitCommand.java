@@ -45,12 +45,13 @@ public final class CommitCommand extends ClientCommand<Changed> {
 
     @Override
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        String decision = ballot.decision();
-        String instance = ballot.instance();
         String value = valueOption.read(terminal);
         var unused = OperatorException.check(
-                "", () -> new QuorumOperation.CastVote(instance, decision, value, Optional.empty()));
+                "", () -> new QuorumOperation.CastVote(ballot.instance(), ballot.decision(), value, Optional.empty()));
         Optional<AccountClient> account = signing.account(client, terminal);
+        ballot.complete(client, account);
+        String decision = ballot.decision();
+        String instance = ballot.instance();
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         SecretBallot rules = account.isPresent() ? account.get().ballot(decision) : SecretBallot.ask(client, decision);

@@ -8,6 +8,7 @@ import io.quorate.api.text.Durations;
 import io.quorate.chain.module.Operation;
 import io.quorate.cli.options.PolicyOption;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.DecisionText;
 import io.quorate.cli.terminal.Terminal;
@@ -60,7 +61,7 @@ public final class OpenCommand extends ClientCommand<Changed> {
     @Option(
             names = "--total-instances",
             paramLabel = "N",
-            description = "Accept votes from the first N instances. Default: 3.")
+            description = "Accept votes from the first N of your own member's instances. Default: 3.")
     private Optional<Integer> total = Optional.empty();
 
     @Option(
@@ -135,9 +136,10 @@ public final class OpenCommand extends ClientCommand<Changed> {
         }
         ObjectNode rules = rules(client.typed("chain.head", QuorateClient::time));
         if (account.isPresent()) {
-            Operation operation = OperationJson.read(rules.put("operation", "openDecision"));
+            Namespace own = account.get().namespace();
+            Operation operation = OperationJson.read(rules.put("operation", "openDecision"), own);
             AccountClient.Done done = account.get().perform(operation);
-            return account.get().answer(decision, done);
+            return account.get().answer(own.complete(decision), done);
         }
         return client.call("system.quorum.open", rules, Changed.class);
     }

@@ -1,19 +1,32 @@
 package io.quorate.cli.decisions;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.Registered;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
 import io.quorate.cli.transactions.SigningOptions;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.ledger.quorum.QuorumResult;
 import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Access;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate register}. */
@@ -21,16 +34,33 @@ import picocli.CommandLine.Parameters;
         name = "register",
         header = "Register an instance, so that it can vote.",
         description = "%nThe node generates and stores a key for the instance. Use --key to register your own key"
-                + " instead.%n",
+                + " instead. A member's instance is registered by the node's operator key; on an open chain, a name"
+                + " without a slash is a guest's, which registers itself.%n",
+        sortOptions = false,
         footer = {
             "",
             "Examples:",
             "  quorate register sensor-1",
-            "  quorate register sensor-2 --key keystore/sensor-2.json --chain genesis.json"
+            "  quorate register ci --key keystore/ci.json --prefix release- --chain genesis.json",
+            "  quorate register sensor-1 --new-key"
         })
 public final class RegisterCommand extends ClientCommand<Registered> {
-    @Parameters(paramLabel = "INSTANCE", description = "The instance id: 1 to 64 of A-Z a-z 0-9 . _ -")
+    @Parameters(
+            paramLabel = "INSTANCE",
+            description = "MEMBER/NAME, or NAME for the node's member. NAME is 1 to 64 of A-Z a-z 0-9 . _ -")
     private String instance = "";
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "PREFIX",
+            description = "Let it open topics and write keys that begin with MEMBER/PREFIX. May be"
+                    + " repeated. Default: none; with --new-key, those that it has.")
+    private List<String> prefixes = List.of();
+
+    @Option(
+            names = "--new-key",
+            description = "Give a registered instance a new key, and revoke the old one. It keeps its votes.")
+    private boolean newKey;
 
     @Mixin
     private final SigningOptions signing = new SigningOptions();
@@ -41,14 +71,48 @@ public final class RegisterCommand extends ClientCommand<Registered> {
 
     @Override
     protected Registered execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        Optional<AccountClient> account = signing.account(client, terminal);
-        if (account.isPresent()) {
-            Operation operation = operation();
-            AccountClient.Done done = account.get().perform(operation);
-            QuorumResult.Registered result = done.result(QuorumResult.Registered.class);
-            return new Registered(true, result.publicKey(), done.height(), done.id());
+        ObjectNode parameters = Json.object().put("instanceId", instance);
+        if (!prefixes.isEmpty()) {
+            prefixes.forEach(parameters.putArray("prefixes")::add);
         }
-        return client.call("system.register", Json.object().put("instanceId", instance), Registered.class);
+        if (newKey) {
+            parameters.put("newKey", true);
+        }
+        Optional<AccountClient> account = signing.account(client, terminal);
+        if (account.isEmpty()) {
+            return client.call("system.register", parameters, Registered.class);
+        }
+        Operation asGuest = operation();
+        Identity operator = client.call("system.identity", Identity.class);
+        if (operator.access() == Access.MEMBERS || Names.member(instance).isPresent()) {
+            return registerOwnKey(account.get(), operator, parameters);
+        }
+        if (newKey || !prefixes.isEmpty()) {
+            throw OperatorException.usage(
+                    "--prefix and --new-key need a member's instance: on an open chain, write MEMBER/NAME");
+        }
+        AccountClient.Done done = account.get().perform(asGuest);
+        QuorumResult.Registered result = done.result(QuorumResult.Registered.class);
+        return new Registered(true, instance, result.publicKey(), Optional.of(done.height()), Optional.of(done.id()));
+    }
+
+    /** The key only proves its possession; the node's operator key sends the transaction. */
+    private Registered registerOwnKey(AccountClient account, Identity operator, ObjectNode parameters)
+            throws InterruptedException {
+        PublicKey owner = operator.ownerKey()
+                .orElseThrow(
+                        () -> OperatorException.failure(
+                                "this node has no member's operator key, so it cannot register an instance: pass a node of your member with --rpc"));
+        String name = Namespace.of(operator).complete(instance);
+        Signer key = account.account();
+        ByteString proof = KeyPossession.prove(key, Names.member(name).orElseThrow(), owner, Role.INSTANCE);
+        parameters
+                .put("instanceId", name)
+                .put("publicKey", key.publicKey().toHex())
+                .put("proof", HexFormat.of().formatHex(proof.toByteArray()));
+        Registered answer = account.client().call("system.register", parameters, Registered.class);
+        account.verifyInstance(name);
+        return new Registered(true, name, key.publicKey().address(), answer.height(), answer.txId());
     }
 
     private Operation operation() {
@@ -61,6 +125,8 @@ public final class RegisterCommand extends ClientCommand<Registered> {
 
     @Override
     protected void show(Registered answer, Terminal terminal) {
-        terminal.show("registered " + instance + " in block " + answer.height() + ", key " + answer.publicKey());
+        terminal.show("registered " + answer.instanceId()
+                + answer.height().map(height -> " in block " + height).orElse(" earlier") + ", key "
+                + answer.publicKey());
     }
 }

@@ -53,6 +53,7 @@ public final class RevealCommand extends ClientCommand<Changed> {
     protected Changed execute(RpcClient client, Terminal terminal) throws InterruptedException {
         var unused = OperatorException.check("", () -> new QuorumOperation.RegisterInstance(ballot.instance()));
         Optional<AccountClient> account = signing.account(client, terminal);
+        ballot.complete(client, account);
         ChainId chain =
                 account.isPresent() ? account.get().chain() : client.typed("system.get_state", QuorateClient::chain);
         Path directory = ballot.directory(terminal);

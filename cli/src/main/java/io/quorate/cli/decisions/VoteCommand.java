@@ -5,6 +5,7 @@ import io.quorate.api.json.Json;
 import io.quorate.api.rpc.LedgerAnswers.Voted;
 import io.quorate.api.text.Quoted;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.cli.transactions.AccountClient;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "vote",
         header = "Cast an instance's vote on a decision.",
-        description = "%nThe first vote opens the decision. The node signs with the key it generated for the instance;"
+        description = "%nThe first vote opens the decision, if the instance may write its topic. A name without a slash"
+                + " is your own member's. The node signs with the key it generated for the instance;"
                 + " use --key to sign locally.%n",
         sortOptions = false,
         footer = {"", "Example:", "  quorate vote --instance sensor-1 --decision upgrade-7 --value yes"})
@@ -56,9 +58,12 @@ public final class VoteCommand extends ClientCommand<Voted> {
     protected Voted execute(RpcClient client, Terminal terminal) throws InterruptedException {
         Optional<AccountClient> account = signing.account(client, terminal);
         if (account.isPresent()) {
+            Namespace own = account.get().namespace();
             return voted(account.get()
                     .perform(OperatorException.check(
-                            "", () -> new QuorumOperation.CastVote(instance, decision, value, total))));
+                            "",
+                            () -> new QuorumOperation.CastVote(
+                                    own.complete(instance), own.complete(decision), value, total))));
         }
         ObjectNode parameters = Json.object()
                 .put("instanceId", instance)

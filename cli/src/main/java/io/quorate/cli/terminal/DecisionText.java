@@ -27,6 +27,10 @@ public final class DecisionText {
                 terminal,
                 "opened",
                 "in block " + decision.opened().openedHeight() + " by "
+                        + decision.opened()
+                                .openerMember()
+                                .map(member -> "member " + Quoted.of(member) + ", key ")
+                                .orElse("")
                         + decision.opened().opener());
         if (decision.tally().isPresent() && !decision.ended().pruned()) {
             line(terminal, "tally", tally(decision));

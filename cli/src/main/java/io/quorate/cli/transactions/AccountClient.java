@@ -7,14 +7,18 @@ import io.quorate.api.receipt.ResultJson;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.DecisionJson;
 import io.quorate.api.rpc.LedgerAnswers.Changed;
+import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.api.text.Quoted;
 import io.quorate.chain.ModuleSchemas;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
+import io.quorate.chain.proto.MembersProto;
 import io.quorate.chain.staking.StakingFailures;
 import io.quorate.chain.staking.StakingOperation;
 import io.quorate.cli.options.ReceiptTrust;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.client.About;
 import io.quorate.client.AccessException;
@@ -27,6 +31,7 @@ import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.Ledger;
 import io.quorate.node.config.OperatorException;
 import io.quorate.protocol.receipt.Outcome;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Height;
@@ -54,7 +59,8 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
     static AccountClient of(RpcClient client, Signer account, ReceiptTrust trust) throws InterruptedException {
         if (trust.trusted().isPresent()) {
             // Any receipt shows whether the node can prove from that block, before a transaction is sent.
-            var unused = client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any"), "its state"));
+            var unused =
+                    client.typed("chain.receipt", node -> trust.prove(node, new About.Key("any/key"), "its state"));
         }
         return new AccountClient(client, account, trust.genesis().chain(), Optional.of(trust));
     }
@@ -102,6 +108,44 @@ public record AccountClient(RpcClient client, Signer account, ChainId chain, Opt
                 done.height(),
                 done.id(),
                 new AsOf(block.height(), block.time(), false));
+    }
+
+    /**
+     * The namespace of the account's member. With a known genesis it is proven: a node that named another member could
+     * redirect a vote to that member's topic of the same name.
+     */
+    public Namespace namespace() throws InterruptedException {
+        PublicKey key = account.publicKey().address();
+        if (verifier.isEmpty()) {
+            return Namespace.of(
+                    client.call("system.identity", Json.object().put("publicKey", key.toHex()), Identity.class));
+        }
+        return verifier.get().genesis().access() == Access.OPEN
+                ? Namespace.NONE
+                : new Namespace(provenKey(verifier.get()).map(MembersProto.Key::getMember));
+    }
+
+    /**
+     * With a known genesis, proves that the account's key was registered for a member's instance.
+     *
+     * @throws OperatorException if it was not
+     */
+    public void verifyInstance(String name) throws InterruptedException {
+        if (verifier.isPresent()
+                && provenKey(verifier.get())
+                        .filter(key -> key.getInstance().equals(name) && !key.getRevoked())
+                        .isEmpty()) {
+            throw OperatorException.failure("the node reports " + name
+                    + " as registered, but its receipt shows that this key is not that instance's");
+        }
+    }
+
+    private Optional<MembersProto.Key> provenKey(ReceiptTrust trust) throws InterruptedException {
+        String key = account.publicKey().address().toHex();
+        About entry = new About.TableEntry(Members.KEYS, key);
+        Outcome.Proven proven =
+                client.typed("chain.receipt", node -> trust.prove(node, entry, "the member of key " + key));
+        return ((Receipt.Entry) proven.claim()).value().map(Members.KEYS::decode);
     }
 
     /** A final, successful transaction. */

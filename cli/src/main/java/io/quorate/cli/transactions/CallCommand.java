@@ -23,13 +23,14 @@ import picocli.CommandLine.Parameters;
         name = "call",
         header = "Call a module, and wait until the call is final.",
         description = "%nSigned by the node's account, or locally with --key. No jar is needed. With --key,"
-                + " also pass --chain: otherwise the node is trusted to describe the module's messages.%n",
+                + " also pass --chain: otherwise the node is trusted to describe the module's messages. Names in"
+                + " the message are not completed: write MEMBER/NAME.%n",
         sortOptions = false,
         footer = {
             "",
             "Examples:",
-            "  quorate call quorum '{\"register\": {\"instanceId\": \"web-1\"}}'",
-            "  quorate call escrow '{\"settle\": \"order-1\"}' --key me.json --chain genesis.json"
+            "  quorate call quorum '{\"prune\": {\"decision\": \"acme/release-7\"}}'",
+            "  quorate call escrow '{\"settle\": \"acme/order-1\"}' --key me.json --chain genesis.json"
         })
 public final class CallCommand extends ClientCommand<ModuleAnswers.Called> {
     @Parameters(index = "0", paramLabel = "MODULE", description = "The module's name.")

@@ -61,19 +61,24 @@ public final class KvCommand {
     int put(
             @Mixin ClientOptions node,
             @Mixin SigningOptions signing,
-            @Parameters(index = "0", paramLabel = "KEY", description = "The key. Its first writer owns it.") String key,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "KEY",
+                            description = "The key. Without a slash it is in your member's namespace.")
+                    String key,
             @Parameters(index = "1", paramLabel = "VALUE", description = "The value, as text.") String value)
             throws InterruptedException {
         RpcClient client = node.client();
         Optional<AccountClient> account = signing.account(client, terminal);
+        String name = account.isPresent() ? account.get().namespace().complete(key) : key;
         Written result = account.isPresent()
                 ? written(account.get()
                         .perform(OperatorException.check(
-                                "", () -> new KvOperation.PutValue(key, Bytes.ofText(value), Optional.empty()))))
+                                "", () -> new KvOperation.PutValue(name, Bytes.ofText(value), Optional.empty()))))
                 : client.call("kv.put", Json.object().put("key", key).put("value", value), Written.class);
         if (!node.printed(result, terminal)) {
-            terminal.show(
-                    (result.created() ? "created " : "changed ") + Quoted.of(key) + " in block " + result.height());
+            terminal.show((result.created() ? "created " : "changed ") + Quoted.of(result.key()) + " in block "
+                    + result.height());
         }
         return 0;
     }

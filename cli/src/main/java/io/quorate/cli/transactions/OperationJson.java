@@ -2,6 +2,7 @@ package io.quorate.cli.transactions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.chain.module.Operation;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.ledger.ballots.BallotRule;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -36,19 +37,21 @@ public final class OperationJson {
             "pruneDecision");
 
     private final JsonNode json;
+    private final Namespace own;
     private final Set<String> read = new TreeSet<>(Set.of("operation"));
 
-    private OperationJson(JsonNode json) {
+    private OperationJson(JsonNode json, Namespace own) {
         this.json = json;
+        this.own = own;
     }
 
     /**
-     * Reads one operation.
+     * Reads one operation, and completes its names.
      *
      * @throws OperatorException if the JSON is not a valid operation; the message says why
      */
-    public static Operation read(JsonNode json) {
-        OperationJson reader = new OperationJson(json);
+    public static Operation read(JsonNode json, Namespace own) {
+        OperationJson reader = new OperationJson(json, own);
         String kind = reader.text("operation");
         Operation operation = OperatorException.check(kind + ": ", () -> reader.operation(kind));
         reader.requireAllRead(kind);
@@ -57,20 +60,21 @@ public final class OperationJson {
 
     private Operation operation(String kind) {
         return switch (kind) {
-            case "registerInstance" -> new QuorumOperation.RegisterInstance(text("instanceId"));
-            case "openDecision" -> new QuorumOperation.OpenDecision(text("decision"), rules());
+            case "registerInstance" -> new QuorumOperation.RegisterInstance(fullName("instanceId"));
+            case "openDecision" -> new QuorumOperation.OpenDecision(fullName("decision"), rules());
             case "castVote" ->
-                new QuorumOperation.CastVote(text("instanceId"), text("decision"), text("value"), total());
+                new QuorumOperation.CastVote(fullName("instanceId"), fullName("decision"), text("value"), total());
             case "commitBallot" ->
-                new QuorumOperation.CommitBallot(text("instanceId"), text("decision"), Hash.of(hex("commitment")));
+                new QuorumOperation.CommitBallot(
+                        fullName("instanceId"), fullName("decision"), Hash.of(hex("commitment")));
             case "revealBallot" ->
                 new QuorumOperation.RevealBallot(
-                        text("instanceId"), text("decision"), text("value"), Bytes.of(hex("nonce")));
-            case "putValue" -> new KvOperation.PutValue(text("key"), utf8(text("value")), expected());
+                        fullName("instanceId"), fullName("decision"), text("value"), Bytes.of(hex("nonce")));
+            case "putValue" -> new KvOperation.PutValue(fullName("key"), utf8(text("value")), expected());
             case "deleteValue" ->
                 new KvOperation.DeleteValue(
-                        text("key"), optionalText("expected").map(OperationJson::utf8));
-            case "pruneDecision" -> new QuorumOperation.PruneDecision(text("decision"));
+                        fullName("key"), optionalText("expected").map(OperationJson::utf8));
+            case "pruneDecision" -> new QuorumOperation.PruneDecision(fullName("decision"));
             default ->
                 throw OperatorException.usage(
                         "unknown operation \"" + kind + "\": expected one of " + String.join(", ", KINDS));
@@ -103,7 +107,7 @@ public final class OperationJson {
                     "\"groups\" cannot be combined with \"instances\" or \"totalInstances\"");
         }
         Electorate electorate = grouped.orElseGet(() -> listed.isPresent()
-                ? new Electorate.Listed(texts("instances", listed.get()))
+                ? new Electorate.Listed(instances("instances", listed.get()))
                 : new Electorate.Open(total.orElse(DecisionRules.DEFAULT_TOTAL)));
         return new DecisionRules(
                 electorate,
@@ -119,7 +123,7 @@ public final class OperationJson {
         }
         List<List<String>> groups = new ArrayList<>();
         required("groups", "a list of lists", all.get(), all.get().isArray())
-                .forEach(group -> groups.add(texts("groups", group)));
+                .forEach(group -> groups.add(instances("groups", group)));
         return Optional.of(new Electorate.Grouped(
                 groups,
                 integer("minGroups").orElse(groups.size()),
@@ -172,11 +176,11 @@ public final class OperationJson {
         return value;
     }
 
-    private static List<String> texts(String name, JsonNode array) {
+    private List<String> instances(String name, JsonNode array) {
         var unused = required(name, "a list", array, array.isArray());
         List<String> texts = new ArrayList<>();
-        array.forEach(each -> texts.add(
-                required(name, "a list of strings", each, each.isTextual()).textValue()));
+        array.forEach(each -> texts.add(own.complete(
+                required(name, "a list of strings", each, each.isTextual()).textValue())));
         return texts;
     }
 
@@ -195,6 +199,10 @@ public final class OperationJson {
 
     private static Bytes utf8(String text) {
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String fullName(String name) {
+        return own.complete(text(name));
     }
 
     private String text(String name) {

@@ -9,6 +9,7 @@ import io.quorate.api.text.Quoted;
 import io.quorate.chain.module.Operation;
 import io.quorate.chain.module.Result;
 import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.Namespace;
 import io.quorate.cli.rpc.RpcClient;
 import io.quorate.cli.terminal.CliJson;
 import io.quorate.cli.terminal.Terminal;
@@ -32,7 +33,8 @@ import picocli.CommandLine.Parameters;
             "%nThe operations are applied atomically. The input is a JSON object or an array of objects,"
                     + " each with an \"operation\":",
             "registerInstance, openDecision, castVote, commitBallot, revealBallot, putValue, deleteValue, pruneDecision;",
-            "the other members are the parameters of the corresponding RPC method (docs/ledger.md).%n"
+            "the other members are the parameters of the corresponding RPC method (docs/ledger.md).",
+            "A name without a slash is completed with the key's member.%n"
         },
         sortOptions = false,
         footer = {
@@ -61,25 +63,31 @@ public final class SendCommand extends ClientCommand<AccountClient.Submitted> {
 
     @Override
     protected AccountClient.Submitted execute(RpcClient client, Terminal terminal) throws InterruptedException {
-        List<Operation> operations = operations(terminal);
-        return signing.account(client, terminal)
-                .orElseThrow(() -> OperatorException.usage("--key FILE is required: the transaction is signed locally"))
-                .submit(operations.toArray(new Operation[0]));
+        JsonNode json = read(terminal);
+        // Errors in the input are reported before any node is called.
+        var unused = operations(json, Namespace.NONE);
+        AccountClient account = signing.account(client, terminal)
+                .orElseThrow(
+                        () -> OperatorException.usage("--key FILE is required: the transaction is signed locally"));
+        return account.submit(operations(json, account.namespace()).toArray(new Operation[0]));
     }
 
-    private List<Operation> operations(Terminal terminal) {
-        JsonNode json = FileErrors.explain("cannot read " + file, () -> {
+    private JsonNode read(Terminal terminal) {
+        return FileErrors.explain("cannot read " + file, () -> {
             try {
                 return STRICT.readTree(terminal.read(file, MAX_BYTES));
             } catch (JsonProcessingException e) {
                 throw OperatorException.usage(file + " is not valid JSON: " + e.getOriginalMessage());
             }
         });
+    }
+
+    private List<Operation> operations(JsonNode json, Namespace own) {
         List<Operation> operations = new ArrayList<>();
         if (json.isArray()) {
-            json.forEach(each -> operations.add(OperationJson.read(each)));
+            json.forEach(each -> operations.add(OperationJson.read(each, own)));
         } else {
-            operations.add(OperationJson.read(json));
+            operations.add(OperationJson.read(json, own));
         }
         if (operations.isEmpty()) {
             throw OperatorException.usage(file + " contains no operations");

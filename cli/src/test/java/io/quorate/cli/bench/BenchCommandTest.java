@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorate.cli.bench.FakeRpcServer.Answering;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.config.OperatorException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +33,8 @@ class BenchCommandTest {
     private Path directory = Path.of("");
 
     private int run(String... words) throws InterruptedException {
-        BenchCommand command = new BenchCommand(stream(out), stream(err), false);
+        BenchCommand command = new BenchCommand(
+                new Terminal(InputStream.nullInputStream(), stream(out), stream(err), Map.of(), false));
         List<String> all = new ArrayList<>(List.of("--duration", "300ms", "--warmup", "100ms"));
         all.addAll(List.of(words));
         var unused = new CommandLine(command).parseArgs(all.toArray(new String[0]));

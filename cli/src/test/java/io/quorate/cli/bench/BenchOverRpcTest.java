@@ -3,14 +3,17 @@ package io.quorate.cli.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.cli.terminal.Terminal;
 import io.quorate.node.rpc.FakeNode;
 import io.quorate.node.rpc.RpcHarness;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -34,7 +37,8 @@ class BenchOverRpcTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (RpcHarness harness = new RpcHarness(directory).withLedger()) {
             PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
-            BenchCommand command = new BenchCommand(stream, stream, false);
+            BenchCommand command =
+                    new BenchCommand(new Terminal(InputStream.nullInputStream(), stream, stream, Map.of(), false));
             List<String> all = new ArrayList<>(List.of(
                     "--rpc",
                     "http://127.0.0.1:" + harness.server.address().getPort(),

@@ -16,6 +16,7 @@ import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BenchWorkloadTest {
@@ -26,7 +27,9 @@ class BenchWorkloadTest {
                 new Shape(valueBytes, operations, 700, SignatureSchemes.ed25519()),
                 CHAIN,
                 () -> new BlockTime(1_234),
-                senders,
+                Stream.generate(() -> BenchSender.guest(SignatureSchemes.ed25519(), new SecureRandom()))
+                        .limit(senders)
+                        .toList(),
                 new SecureRandom());
     }
 

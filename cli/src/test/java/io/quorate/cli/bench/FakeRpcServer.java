@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.ChainAnswers.Head;
+import io.quorate.api.rpc.LedgerAnswers.Identity;
 import io.quorate.api.rpc.LedgerAnswers.State;
 import io.quorate.cli.PartialAnswers;
 import io.quorate.crypto.hash.Sha256;
@@ -114,6 +115,8 @@ final class FakeRpcServer implements AutoCloseable {
                         "result",
                         PartialAnswers.complete(
                                 Json.object().set("summary", Json.object().put("chainId", chain)), State.class));
+            case "system.identity" ->
+                answer.set("result", PartialAnswers.complete(Json.object().put("access", "OPEN"), Identity.class));
             case "chain.head" ->
                 answer.set("result", PartialAnswers.complete(Json.object().put("timeMillis", 1_000), Head.class));
             case "tx.submit" -> {

@@ -180,6 +180,7 @@ public record Decision(
                 .setNumber(opening.number())
                 .setRules(rules.toProto())
                 .setOpener(ByteString.copyFrom(opening.opener().toBytes()))
+                .setOpenerMember(opening.member().orElse(""))
                 .setOpened(Origins.of(opening.height(), opening.transaction()))
                 .setOpenedTime(opening.time().millis())
                 .setCount(count.toProto())
@@ -205,6 +206,7 @@ public record Decision(
         Opening opening = new Opening(
                 stored.getNumber(),
                 PublicKey.of(stored.getOpener().toByteArray()),
+                Optional.of(stored.getOpenerMember()).filter(member -> !member.isEmpty()),
                 Origins.height(stored.getOpened()),
                 new BlockTime(stored.getOpenedTime()),
                 Origins.transaction(stored.getOpened()));

@@ -7,6 +7,7 @@ import static io.quorate.ledger.decisions.QuorumTables.ELECTORS;
 import static io.quorate.ledger.decisions.QuorumTables.TOPICS;
 
 import io.quorate.chain.module.Encoding;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.StateReader;
 import io.quorate.chain.module.Table;
 import io.quorate.crypto.hash.Sha256;
@@ -26,7 +27,7 @@ import java.util.Optional;
  *         .flatMap(decision -> decision.result(context.time()));
  * }</pre>
  *
- * <p>Anybody can open a decision on an unused topic, with any rules: always check them.
+ * <p>Whoever may write a topic opens its decision with any rules: always check them.
  */
 public final class Decisions {
     private Decisions() {}
@@ -67,11 +68,15 @@ public final class Decisions {
                 .toList();
     }
 
-    /** An instance as an elector; empty if the decision lists its electors without it. */
+    /** An instance as an elector; empty if it is not on the decision's list or, without a list, not the opener's. */
     public static Optional<Elector> elector(StateReader state, Decision decision, String instance) {
-        return decision.rules().isListed()
-                ? state.get(ELECTORS, key(decision, instance)).map(Elector::of)
-                : Optional.of(new Elector(instance, 1));
+        if (decision.rules().isListed()) {
+            return state.get(ELECTORS, key(decision, instance)).map(Elector::of);
+        }
+        // members.md, Names: without a list, the opener's own instances (for a guest: guests)
+        return Names.member(instance).equals(decision.opening().member())
+                ? Optional.of(new Elector(instance, 1))
+                : Optional.empty();
     }
 
     static String key(Decision decision) {

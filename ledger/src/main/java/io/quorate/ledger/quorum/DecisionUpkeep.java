@@ -1,11 +1,9 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.WriteContext;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.decisions.Prunings;
 import io.quorate.ledger.proto.QuorumProto;
 import java.util.List;
@@ -54,14 +52,11 @@ record DecisionUpkeep(WriteContext context) implements Prunings.Released {
                 ? Charges.ofCommitment(ballot.getInstance()) + value
                 : Charges.of(ballot.getInstance(), ballot.getValue());
         long keptAsResult = decision.count().isLedBy(ballot.getNumber()) ? value : 0;
-        // The owner of an instance never changes, so it is the sender that was charged.
-        PublicKey owner =
-                Instance.find(context, ballot.getInstance()).orElseThrow().key();
-        Quotas.release(context, owner, 0, charged - keptAsResult);
+        Quotas.release(context, InstanceRules.holder(context, ballot.getInstance()), 0, charged - keptAsResult);
     }
 
     @Override
     public void electors(Decision decision, List<Elector> electors) {
-        Quotas.release(context, decision.opening().opener(), 0, Charges.of(electors));
+        Quotas.release(context, decision.opening().holder().id(), 0, Charges.of(electors));
     }
 }

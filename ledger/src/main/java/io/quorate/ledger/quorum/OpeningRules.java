@@ -1,6 +1,7 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.RejectedException;
 import io.quorate.ledger.ballots.BallotRule;
@@ -9,7 +10,6 @@ import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.DecisionWriter;
 import io.quorate.ledger.decisions.Decisions;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.decisions.Opening;
 import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.ledger.proto.QuorumProto;
@@ -28,16 +28,20 @@ final class OpeningRules {
 
     static QuorumResult open(CallContext context, OpenDecision operation) {
         DecisionRules rules = operation.rules();
-        // Otherwise anyone could register a listed id later and vote.
-        List<Instance> listed = rules.electorate().instances().stream()
+        // Otherwise any guest could register a listed id later and vote. A revoked instance may be listed,
+        // or its member could veto every opening that has to list it.
+        List<Voter> listed = rules.electorate().instances().stream()
                 .map(id -> InstanceRules.registered(context, id))
                 .toList();
+        if (!context.mayWrite(operation.decision())) {
+            throw QuorumFailures.FOREIGN_TOPIC.reject();
+        }
         Decisions.find(context, operation.decision()).ifPresent(known -> {
             throw taken(context, operation, known);
         });
         checkDeadline(context, rules);
         List<Elector> electors = VotingWeights.electors(context, rules, listed);
-        Quotas.charge(context, 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
+        Quotas.charge(context, operation.decision(), 0, 1, Charges.of(operation.decision()) + Charges.of(electors));
         Decision decision = open(context, operation.decision(), rules, electors);
         new DecisionWriter(context).save(decision);
         return new QuorumResult.Opened(
@@ -72,6 +76,7 @@ final class OpeningRules {
         Opening opening = new Opening(
                 context.getOrDefault(QuorumTables.TOTALS, "").getDecisions(),
                 context.sender(),
+                Holder.of(context, topic).member(),
                 context.height(),
                 context.time(),
                 context.transactionId());
@@ -89,7 +94,12 @@ final class OpeningRules {
     // ledger.md, Transactions: by its opener, after the retention: drops the votes, keeps the result
     static QuorumResult prune(CallContext context, PruneDecision operation) {
         Decision decision = decision(context, operation.decision());
-        if (!decision.opening().opener().equals(context.sender())) {
+        // A member's keys change, so any that may write the topic acts as the opener.
+        if (decision.opening().member().isPresent()) {
+            if (!context.mayWrite(decision.topic())) {
+                throw QuorumFailures.FOREIGN_TOPIC.reject();
+            }
+        } else if (!decision.opening().opener().equals(context.sender())) {
             throw QuorumFailures.NOT_OPENER.reject();
         }
         if (decision.pruned()) {

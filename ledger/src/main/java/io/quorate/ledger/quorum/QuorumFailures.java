@@ -12,12 +12,25 @@ public final class QuorumFailures {
     public static final FailureReason NOT_INSTANCE_OWNER =
             reason("NOT_OWNER", 0, "instance {} is registered by another key");
     public static final FailureReason NOT_OPENER = reason("NOT_OWNER", 1, "the decision was opened by another sender");
+    public static final FailureReason FOREIGN_TOPIC = reason(
+            "NOT_OWNER",
+            2,
+            "the sender may not write this topic: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes");
+    public static final FailureReason INSTANCE_REVOKED = reason("NOT_OWNER", 3, "the key of instance {} is revoked");
+    public static final FailureReason NOT_A_GUEST = reason(
+            "NOT_OWNER",
+            4,
+            "the sender cannot register instance {} for itself: an operator key registers its member's instances, in the module \"members\"");
     public static final FailureReason INSTANCE_TAKEN =
             reason("INSTANCE_TAKEN", 0, "instance {} is registered by another key");
     public static final FailureReason INVALID_TOTAL =
             reason("INVALID_TOTAL", 0, "totalInstances is from 1 to 1000, not {}");
     public static final FailureReason NO_SUCH_DECISION =
             reason("NO_SUCH_DECISION", 0, "there is no decision on this topic");
+    public static final FailureReason NOT_OPENED_YET = reason(
+            "NO_SUCH_DECISION",
+            1,
+            "there is no decision on this topic, and the sender may not open it: it is outside its namespace or prefixes");
     public static final FailureReason OTHER_RULES =
             reason("RULES_MISMATCH", 0, "there is a decision on this topic already, with other rules");
     public static final FailureReason OTHER_TOTAL = reason("RULES_MISMATCH", 1, "totalInstances was fixed at {}");
@@ -44,6 +57,10 @@ public final class QuorumFailures {
             reason("SHARED_WEIGHT", 0, "instances {} and {} would count the same stake twice: list only one of them");
     public static final FailureReason NOT_IN_ELECTORATE =
             reason("NOT_IN_ELECTORATE", 0, "instance {} is not on the decision's list of electors");
+    public static final FailureReason NOT_OPENERS_INSTANCE = reason(
+            "NOT_IN_ELECTORATE",
+            1,
+            "instance {} is not an elector: without a list, only the opener's own instances vote (for a guest, those of guests)");
     public static final FailureReason NO_COMMITMENT = reason("NO_COMMITMENT", 0, "instance {} has made no commitment");
     public static final FailureReason ALREADY_VOTED =
             reason("ALREADY_VOTED", 0, "instance {} has voted on this decision");
@@ -56,11 +73,11 @@ public final class QuorumFailures {
     public static final FailureReason INVALID_REVEAL =
             reason("INVALID_REVEAL", 0, "the value and the nonce do not match the commitment of instance {}");
     public static final FailureReason TOO_MANY_INSTANCES =
-            reason("TOO_MANY_INSTANCES", 0, "a sender may hold at most {} instances");
+            reason("TOO_MANY_INSTANCES", 0, "a member or guest may hold at most {} instances");
     public static final FailureReason TOO_MANY_OPEN_DECISIONS =
-            reason("TOO_MANY_OPEN_DECISIONS", 0, "a sender may hold at most {} open decisions");
+            reason("TOO_MANY_OPEN_DECISIONS", 0, "a member or guest may hold at most {} open decisions");
     public static final FailureReason STATE_QUOTA_EXCEEDED =
-            reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
+            reason("STATE_QUOTA_EXCEEDED", 0, "a member or guest may hold at most {} bytes of state");
 
     /** At admission only; it is not a validity rule for blocks. */
     public static final FailureReason TOO_MANY_REVEALS =

@@ -1,5 +1,6 @@
 package io.quorate.ledger.quorum;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
@@ -104,11 +105,19 @@ public final class QuorumModule implements ChainModule<Settings, Call, Result, Q
     public Message query(ReadContext context, Query request) {
         return switch (request.getKindCase()) {
             case DECISION -> describe(OpeningRules.decision(context, request.getDecision()), context.time());
-            case INSTANCE ->
-                context.get(QuorumTables.INSTANCES, request.getInstance())
-                        .orElseThrow(() -> QuorumFailures.NOT_REGISTERED.reject(request.getInstance()));
+            case INSTANCE -> instance(context, request.getInstance());
             case KIND_NOT_SET -> throw new IllegalArgumentException("name a decision or an instance");
         };
+    }
+
+    private static Message instance(ReadContext context, String id) {
+        Voter voter = InstanceRules.registered(context, id);
+        return context.get(QuorumTables.INSTANCES, id).orElseGet(() -> {
+            QuorumProto.Instance.Builder ofMember =
+                    QuorumProto.Instance.newBuilder().setId(id);
+            voter.key().ifPresent(key -> ofMember.setAccount(ByteString.copyFrom(key.toBytes())));
+            return ofMember.build();
+        });
     }
 
     private static Message describe(Decision decision, BlockTime now) {

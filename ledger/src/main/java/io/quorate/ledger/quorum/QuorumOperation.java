@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /** The calls of the module "quorum" as records. The constructors check the format, and throw {@link IllegalArgumentException}. */
 public sealed interface QuorumOperation extends Operation {
-    /** Maximum length of an instance id. */
-    int MAX_INSTANCE_ID_CHARACTERS = Identifiers.MAX_LENGTH;
+    /** Maximum length of an instance id, with its member and the slash. */
+    int MAX_INSTANCE_ID_CHARACTERS = 2 * Identifiers.MAX_LENGTH + 1;
 
     /** Maximum length of a topic, in Unicode characters. */
     int MAX_TOPIC_CHARACTERS = 128;
@@ -21,7 +21,7 @@ public sealed interface QuorumOperation extends Operation {
     /** Maximum length of a vote's value, in bytes of UTF-8. */
     int MAX_VOTE_BYTES = 4096;
 
-    /** Binds an instance id to the sender's key. */
+    /** Binds a guest's instance id to the sender's key. Members register theirs in the module "members". */
     record RegisterInstance(String instanceId) implements QuorumOperation {
         public RegisterInstance {
             Texts.instanceId(instanceId);

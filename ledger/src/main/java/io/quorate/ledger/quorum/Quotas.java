@@ -1,20 +1,24 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.Store;
-import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.ledger.proto.QuorumProto;
 import java.util.function.UnaryOperator;
 
-/** Counts what each sender holds against its quotas, and the totals. See ledger.md, Decisions. */
+/** Counts what each member or guest holds against its quotas, and the totals. See ledger.md, Decisions. */
 final class Quotas {
     private Quotas() {}
 
-    /** Charges the sender, and rejects the call if that exceeds a quota. */
-    static void charge(CallContext context, long instances, long openDecisions, long bytes) {
+    /**
+     * Charges the holder of a name, and rejects the call if that exceeds a quota.
+     *
+     * @param name a topic that the sender may write, or its instance
+     */
+    static void charge(CallContext context, String name, long instances, long openDecisions, long bytes) {
         QuorumProto.Settings quotas = context.settings(QuorumProto.Settings.class);
-        QuorumProto.Usage now = add(context, context.sender(), instances, openDecisions, bytes);
+        QuorumProto.Usage now = add(context, Holder.of(context, name).id(), instances, openDecisions, bytes);
         if (instances > 0 && now.getInstances() > quotas.getMaxInstances()) {
             throw QuorumFailures.TOO_MANY_INSTANCES.reject(quotas.getMaxInstances());
         }
@@ -26,8 +30,9 @@ final class Quotas {
         }
     }
 
-    static void release(Store store, PublicKey account, long openDecisions, long bytes) {
-        add(store, account, 0, -openDecisions, -bytes);
+    /** @param holder a {@link Holder#id} */
+    static void release(Store store, String holder, long openDecisions, long bytes) {
+        add(store, holder, 0, -openDecisions, -bytes);
     }
 
     static void updateTotals(Store store, UnaryOperator<QuorumProto.Totals.Builder> change) {
@@ -35,16 +40,14 @@ final class Quotas {
         store.put(QuorumTables.TOTALS, "", change.apply(before.toBuilder()).build());
     }
 
-    private static QuorumProto.Usage add(
-            Store store, PublicKey account, long instances, long openDecisions, long bytes) {
-        String key = account.toHex();
-        QuorumProto.Usage before = store.getOrDefault(QuorumTables.USAGE, key);
+    private static QuorumProto.Usage add(Store store, String holder, long instances, long openDecisions, long bytes) {
+        QuorumProto.Usage before = store.getOrDefault(QuorumTables.USAGE, holder);
         QuorumProto.Usage after = QuorumProto.Usage.newBuilder()
                 .setInstances(before.getInstances() + instances)
                 .setOpenDecisions(before.getOpenDecisions() + openDecisions)
                 .setBytes(before.getBytes() + bytes)
                 .build();
-        store.put(QuorumTables.USAGE, key, after);
+        store.put(QuorumTables.USAGE, holder, after);
         return after;
     }
 }

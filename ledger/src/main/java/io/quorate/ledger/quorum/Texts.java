@@ -2,6 +2,7 @@ package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
+import io.quorate.chain.module.Names;
 
 /**
  * Checks the texts in operations. Each method returns the text, or throws IllegalArgumentException if it is malformed.
@@ -10,9 +11,11 @@ final class Texts {
 
     private Texts() {}
 
-    // ledger.md, Transactions: an instance id is 1-64 of [A-Za-z0-9._-]
+    // ledger.md, Transactions: an instance id is 1-64 of [A-Za-z0-9._-], after its member and a slash if it has one
     static String instanceId(String id) {
-        return Identifiers.require("an instance id", id);
+        return Names.member(id).isPresent()
+                ? Names.requireFull("an instance id", id)
+                : Identifiers.require("an instance id", id);
     }
 
     // ledger.md, Decisions: a topic is 1-128 characters

@@ -1,6 +1,8 @@
 package io.quorate.ledger.quorum;
 
 import io.quorate.chain.module.CallContext;
+import io.quorate.chain.module.Holder;
+import io.quorate.chain.module.Names;
 import io.quorate.ledger.ballots.Origins;
 import io.quorate.ledger.decisions.Decision;
 import io.quorate.ledger.decisions.DecisionRules;
@@ -53,7 +55,17 @@ final class VoteRules {
         vote.totalInstances().filter(total -> !Electorate.isSize(total)).ifPresent(total -> {
             throw QuorumFailures.INVALID_TOTAL.reject(total);
         });
-        decision.ifPresent(opened -> checkOpened(context, vote, opened));
+        decision.ifPresentOrElse(opened -> checkOpened(context, vote, opened), () -> checkFirst(context, vote));
+    }
+
+    // members.md, Names: only its member creates a topic, and an electorate without a list is that member's own
+    private static void checkFirst(CallContext context, CastVote vote) {
+        if (!context.mayWrite(vote.decision())) {
+            throw QuorumFailures.NOT_OPENED_YET.reject();
+        }
+        if (!Holder.of(context, vote.decision()).member().equals(Names.member(vote.instanceId()))) {
+            throw QuorumFailures.NOT_OPENERS_INSTANCE.reject(vote.instanceId());
+        }
     }
 
     private static void checkOpened(CallContext context, CastVote vote, Decision decision) {
@@ -85,12 +97,15 @@ final class VoteRules {
     /** The instance as an elector, which it must be. */
     static Elector elector(CallContext context, Decision decision, String instance) {
         return Decisions.elector(context, decision, instance)
-                .orElseThrow(() -> QuorumFailures.NOT_IN_ELECTORATE.reject(instance));
+                .orElseThrow(() -> decision.rules().isListed()
+                        ? QuorumFailures.NOT_IN_ELECTORATE.reject(instance)
+                        : QuorumFailures.NOT_OPENERS_INSTANCE.reject(instance));
     }
 
     private static void charge(CallContext context, CastVote vote, boolean opens) {
         long bytes = Charges.of(vote.instanceId(), vote.value()) + (opens ? Charges.of(vote.decision()) : 0);
-        Quotas.charge(context, 0, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
+        // A first vote and its topic have the same holder.
+        Quotas.charge(context, vote.instanceId(), 0, opens && !opensAndCloses(vote) ? 1 : 0, bytes);
     }
 
     /** The first vote on a decision with one elector also closes it, so it never counts as open. */

@@ -5,7 +5,6 @@ import io.quorate.chain.module.Store;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.decisions.DecisionRules;
 import io.quorate.ledger.decisions.Elector;
-import io.quorate.ledger.decisions.Instance;
 import io.quorate.ledger.decisions.QuorumTables;
 import io.quorate.ledger.decisions.Rules;
 import io.quorate.ledger.decisions.Weighting;
@@ -49,7 +48,7 @@ final class VotingWeights {
      * The listed instances with their weights. No stake and no grant counts twice, so their sum is within {@link
      * Rules#MAX_WEIGHT}.
      */
-    static List<Elector> electors(CallContext context, DecisionRules rules, List<Instance> listed) {
+    static List<Elector> electors(CallContext context, DecisionRules rules, List<Voter> listed) {
         List<Share> shares = listed.stream()
                 .map(instance -> share(context, rules.weighting(), instance))
                 .toList();
@@ -62,25 +61,30 @@ final class VotingWeights {
                 .toList();
     }
 
-    /** @param holder the account whose stake, or the key whose grant, gives the weight */
-    private record Share(String instance, PublicKey holder, long weight) {}
+    /** @param holder the account whose stake, or the key whose grant, gives the weight, in hex */
+    private record Share(String instance, String holder, long weight) {}
 
     // ledger.md, Weights
-    private static Share share(CallContext context, Weighting weighting, Instance instance) {
+    private static Share share(CallContext context, Weighting weighting, Voter instance) {
+        String key = instance.key().map(PublicKey::toHex).orElse("");
         if (weighting == Weighting.EQUAL) {
-            return new Share(instance.id(), instance.key(), 1);
+            return new Share(instance.id(), key, 1);
         }
-        PublicKey account = instance.key();
+        PublicKey account = instance.member()
+                .flatMap(context::memberAccount)
+                .or(instance::key)
+                .orElseThrow();
         long stake = context.stake(account).orElse(0);
         if (stake == 0) {
             return new Share(
                     instance.id(),
-                    instance.key(),
-                    context.getOrDefault(QuorumTables.WEIGHTS, instance.key().toHex())
-                            .getWeight());
+                    key,
+                    context.getOrDefault(QuorumTables.WEIGHTS, key).getWeight());
         }
         return new Share(
-                instance.id(), account, weighting == Weighting.STAKE ? stake : context.effectiveWeight(account));
+                instance.id(),
+                account.toHex(),
+                weighting == Weighting.STAKE ? stake : context.effectiveWeight(account));
     }
 
     private static void check(List<Share> shares) {
@@ -91,7 +95,7 @@ final class VotingWeights {
         }
         Map<String, String> counted = new TreeMap<>();
         for (Share share : shares) {
-            String earlier = counted.put(share.holder().toHex(), share.instance());
+            String earlier = counted.put(share.holder(), share.instance());
             if (earlier != null) {
                 throw QuorumFailures.SHARED_WEIGHT.reject(earlier, share.instance());
             }

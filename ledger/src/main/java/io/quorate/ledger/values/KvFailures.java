@@ -10,13 +10,18 @@ public final class KvFailures {
 
     public static final FailureReason NOT_KEY_OWNER =
             reason("NOT_OWNER", 0, "the key belongs to the sender that first wrote it");
+    public static final FailureReason FOREIGN_KEY = reason(
+            "NOT_OWNER",
+            1,
+            "the sender may not write this key: use MEMBER/NAME in its own namespace and, for an instance key, under its prefixes");
     public static final FailureReason NO_SUCH_KEY = reason("NO_SUCH_KEY", 0, "the key has no value");
     public static final FailureReason OTHER_VALUE =
             reason("VALUE_MISMATCH", 0, "the key has another value than expected");
     public static final FailureReason VALUE_ABSENT = reason("VALUE_MISMATCH", 1, "the key has no value");
-    public static final FailureReason TOO_MANY_KEYS = reason("TOO_MANY_KEYS", 0, "a sender may hold at most {} keys");
+    public static final FailureReason TOO_MANY_KEYS =
+            reason("TOO_MANY_KEYS", 0, "a member or guest may hold at most {} keys");
     public static final FailureReason STATE_QUOTA_EXCEEDED =
-            reason("STATE_QUOTA_EXCEEDED", 0, "a sender may hold at most {} bytes of state");
+            reason("STATE_QUOTA_EXCEEDED", 0, "a member or guest may hold at most {} bytes of state");
 
     private KvFailures() {}
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.quorate.chain.module.CallContext;
 import io.quorate.chain.module.ChainModule;
+import io.quorate.chain.module.Holder;
 import io.quorate.chain.module.ModuleSchema;
 import io.quorate.chain.module.ReadContext;
 import io.quorate.chain.module.Store;
@@ -68,24 +69,33 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
 
     private static Result put(CallContext context, KvProto.Put put) {
         String key = put.getKey();
-        Optional<ByteString> before = ownValue(context, key);
-        if (!matches(put, before)) {
+        Holder writer = writer(context, key);
+        Optional<Entry> before = ownEntry(context, writer, key);
+        if (!matches(put, before.map(Entry::getValue))) {
             throw (before.isPresent() ? KvFailures.OTHER_VALUE : KvFailures.VALUE_ABSENT).reject();
         }
-        long length = put.getValue().size();
-        if (before.isPresent()) {
-            charge(context, 0, length - before.get().size());
+        Entry after = Entry.newBuilder()
+                .setValue(put.getValue())
+                .setOwner(ByteString.copyFrom(writer.key().toBytes()))
+                .setMember(writer.member().orElse(""))
+                .setHeight(context.height().number())
+                .build();
+        if (before.isPresent() && before.get().getMember().equals(after.getMember())) {
+            charge(
+                    context,
+                    writer,
+                    0,
+                    put.getValue().size() - (long) before.get().getValue().size());
         } else {
-            charge(context, 1, length + put.getKeyBytes().size());
+            // A guest may have written the key before its namespace had a member.
+            before.ifPresent(entry -> release(context, put.getKeyBytes(), entry));
+            charge(
+                    context,
+                    writer,
+                    1,
+                    (long) put.getValue().size() + put.getKeyBytes().size());
         }
-        context.put(
-                VALUES,
-                key,
-                Entry.newBuilder()
-                        .setValue(put.getValue())
-                        .setOwner(sender(context))
-                        .setHeight(context.height().number())
-                        .build());
+        context.put(VALUES, key, after);
         Result.Builder result = Result.newBuilder();
         return (before.isPresent() ? result.setReplaced(key) : result.setCreated(key)).build();
     }
@@ -96,35 +106,49 @@ public final class KvModule implements ChainModule<Settings, Call, Result, Query
 
     private static Result delete(CallContext context, KvProto.Delete delete) {
         String key = delete.getKey();
-        ByteString value = ownValue(context, key).orElseThrow(KvFailures.NO_SUCH_KEY::reject);
-        if (delete.hasIfValue() && !delete.getIfValue().equals(value)) {
+        Entry entry = ownEntry(context, writer(context, key), key).orElseThrow(KvFailures.NO_SUCH_KEY::reject);
+        if (delete.hasIfValue() && !delete.getIfValue().equals(entry.getValue())) {
             throw KvFailures.OTHER_VALUE.reject();
         }
-        charge(context, -1, -(long) value.size() - delete.getKeyBytes().size());
+        release(context, delete.getKeyBytes(), entry);
         context.delete(VALUES, key);
         return Result.newBuilder().setDeleted(key).build();
     }
 
-    /** The value of a key, which must be the sender's if it has one. */
-    private static Optional<ByteString> ownValue(CallContext context, String key) {
+    // members.md, Names: only its member creates or changes a key
+    private static Holder writer(CallContext context, String key) {
+        if (!context.mayWrite(key)) {
+            throw KvFailures.FOREIGN_KEY.reject();
+        }
+        return Holder.of(context, key);
+    }
+
+    /** The entry of a key. Outside a member's namespace it must be the writer's. */
+    private static Optional<Entry> ownEntry(CallContext context, Holder writer, String key) {
         Optional<Entry> entry = context.get(VALUES, key);
-        if (entry.isPresent() && !entry.get().getOwner().equals(sender(context))) {
+        if (entry.isPresent()
+                && writer.member().isEmpty()
+                && !holder(entry.get()).equals(writer)) {
             throw KvFailures.NOT_KEY_OWNER.reject();
         }
-        return entry.map(Entry::getValue);
+        return entry;
     }
 
-    private static ByteString sender(CallContext context) {
-        return ByteString.copyFrom(context.sender().toBytes());
+    private static Holder holder(Entry entry) {
+        return Holder.stored(entry.getOwner().toByteArray(), entry.getMember());
     }
 
-    /** Counts against the sender's quotas. Negative amounts never fail. */
-    private static void charge(CallContext context, long keys, long bytes) {
+    private static void release(CallContext context, ByteString key, Entry entry) {
+        charge(context, holder(entry), -1, -(long) entry.getValue().size() - key.size());
+    }
+
+    /** Counts against the holder's quotas. Negative amounts never fail. */
+    private static void charge(CallContext context, Holder holder, long keys, long bytes) {
         if (keys == 0 && bytes == 0) {
             return;
         }
         Settings quotas = context.settings(Settings.class);
-        String account = context.sender().toHex();
+        String account = holder.id();
         Usage before = context.getOrDefault(USAGE, account);
         Usage after = Usage.newBuilder()
                 .setKeys(before.getKeys() + keys)

@@ -16,7 +16,7 @@ public sealed interface KvOperation extends Operation {
     int MAX_VALUE_BYTES = 32 * 1024;
 
     /**
-     * Sets the value of a key. The first writer of a key owns it.
+     * Sets the value of a key. A member's keys are in its namespace; a guest owns those that it wrote first.
      *
      * @param expected the condition on the current value; if absent, there is none
      */

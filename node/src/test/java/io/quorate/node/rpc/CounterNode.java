@@ -14,6 +14,7 @@ import io.quorate.node.rpc.server.RpcServer;
 import io.quorate.node.runtime.LocalNodes;
 import io.quorate.node.runtime.Node;
 import io.quorate.node.transport.Clocks;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.ModuleSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +29,17 @@ import java.util.concurrent.TimeUnit;
 public record CounterNode(Node node, RpcServer server, Path genesisFile) implements AutoCloseable {
     /** Returns once a block is final. */
     public static CounterNode start(Path directory) throws Exception {
+        return start(directory, Access.OPEN);
+    }
+
+    /** Returns once a block is final. The only member is alice. */
+    public static CounterNode start(Path directory, Access access) throws Exception {
         ModuleJar jar = ModuleJar.read(CounterModule.jar(directory));
         List<ModuleSpec> modules = new ArrayList<>(Ledger.SPECS);
         modules.add(jar.spec(new CounterModule().schema()));
         Path genesis = Files.write(
                 directory.resolve("genesis.json"),
-                GenesisFile.write(Chains.load("dev").withModules(modules)));
+                GenesisFile.write(Chains.load("dev").withModules(modules).withAccess(access)));
         Map<String, String> settings =
                 Map.of("chain", genesis.toString(), "module", jar.file().toString());
         Node node = LocalNodes.start(new LocalNodes(directory).config(DevelopmentKeys.ALICE, settings));
@@ -45,7 +51,7 @@ public record CounterNode(Node node, RpcServer server, Path genesisFile) impleme
                 Optional.empty(),
                 node.keys().account().signer(),
                 SignatureSchemes.ed25519(),
-                10);
+                20);
         return new CounterNode(node, RpcServer.start(RpcHarness.defaults(), node, keys, Clocks.system()), genesis);
     }
 

@@ -45,6 +45,8 @@ class DiscoveryTest {
             assertThat(new OpenRpcSchemas(document(rpc)).names())
                     .contains(
                             "system.register",
+                            "system.revoke",
+                            "system.identity",
                             "system.quorum.vote",
                             "system.quorum.open",
                             "system.quorum.commit",

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class FeedTest {
@@ -92,7 +93,8 @@ class FeedTest {
     void aSubscriberThatCatchesUpDoesNotDelayOthers() throws InterruptedException {
         try (Feed feed = new Feed(node(BLOCKS), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
+                            .toList(),
                     new Permissions(name -> name),
                     1,
                     () -> 0,
@@ -130,7 +132,8 @@ class FeedTest {
         CountDownLatch all = new CountDownLatch(subscriptions * blocks);
         try (Feed feed = new Feed(node(blocks), RpcConfig.Subscriptions.DEFAULT, System::nanoTime, UNLIMITED)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
+                            .toList(),
                     new Permissions(name -> name),
                     1,
                     () -> 0,
@@ -165,7 +168,8 @@ class FeedTest {
         });
         try (Feed feed = new Feed(node, RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
+                            .toList(),
                     new Permissions(name -> name),
                     1,
                     () -> 0,
@@ -194,7 +198,8 @@ class FeedTest {
         budget.charge(eve, Duration.ofSeconds(10).toNanos());
         try (Feed feed = new Feed(node(1), RpcConfig.Subscriptions.DEFAULT, nanos::get, budget)) {
             JsonRpc rpc = new JsonRpc(
-                    RpcFunctions.of(new SubscriptionMethods(feed)).toList(),
+                    RpcFunctions.of(new SubscriptionMethods(feed, UnaryOperator.identity()))
+                            .toList(),
                     new Permissions(name -> name),
                     1,
                     () -> 0,

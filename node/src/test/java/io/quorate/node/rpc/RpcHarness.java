@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Runs an RPC server on a free port over a {@link FakeNode}. Its monotonic clock moves only when the test moves it. */
@@ -88,7 +89,8 @@ public final class RpcHarness implements AutoCloseable {
         List<RpcMethod> all = new ArrayList<>(Methods.of(
                 node, keys.account(), new BuiltInRpc(node, keys), new Workers(1, 1), config, Clocks.system()));
         all.addAll(RpcFunctions.of(new SubscriptionMethods(
-                        new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks()))))
+                        new Feed(node, config.subscriptions(), nanos::get, new WorkBudget(clocks())),
+                        UnaryOperator.identity()))
                 .toList());
         all.addAll(RpcFunctions.of(new TokenMethods(config.access().tokens(), name -> name, node.clock()))
                 .toList());

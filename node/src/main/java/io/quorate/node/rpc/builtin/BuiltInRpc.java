@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ModuleRpc;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
@@ -24,12 +25,14 @@ public final class BuiltInRpc implements ModuleRpc {
     @Override
     public List<Object> methods(StateReads reads, SignedCalls calls) {
         InstanceCalls instances = new InstanceCalls(node, keys);
+        CallerNames names = new CallerNames(node, keys.account().publicKey());
         return List.of(
-                new RegisterMethods(node, reads, keys, calls),
-                new VoteMethods(instances, calls),
-                new DecisionMethods(instances, calls, keys.account(), reads, gate),
-                new StateMethods(node, reads),
-                new ValueMethods(reads, keys.account(), calls));
+                new RegisterMethods(node, reads, keys, calls, names),
+                new IdentityMethods(node, keys.account().publicKey()),
+                new VoteMethods(instances, calls, names),
+                new DecisionMethods(instances, calls, keys.account(), reads, gate, names),
+                new StateMethods(node, reads, names),
+                new ValueMethods(reads, keys.account(), calls, names));
     }
 
     @Override

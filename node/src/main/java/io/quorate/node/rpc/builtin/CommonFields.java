@@ -3,17 +3,23 @@ package io.quorate.node.rpc.builtin;
 import io.quorate.ledger.quorum.QuorumOperation;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.CallerNames;
 
 /** Descriptions and checks of parameters that several methods have. */
 final class CommonFields {
-    static final String INSTANCE = "the instance: 1 to 64 of A-Z a-z 0-9 . _ -";
-    static final String DECISION = "the decision's topic, 1 to 128 characters";
+    static final String INSTANCE =
+            "the instance: MEMBER/NAME, or NAME (1 to 64 of A-Z a-z 0-9 . _ -) for this node's member or, on an open chain, a guest";
+    static final int MAX_INSTANCE = QuorumOperation.MAX_INSTANCE_ID_CHARACTERS;
+    static final String DECISION =
+            "the decision's topic: MEMBER/NAME, or NAME for this node's member; 1 to 128 characters in all";
     static final String VALUE = "what the instance votes for: 1 to 4096 bytes of UTF-8";
 
     private CommonFields() {}
 
-    /** Checks the instance alone, so that the error of an invalid operation names the right parameter. */
-    static void checkInstance(String instance) throws RpcException {
+    /** Completes the instance and checks it alone, so that the error of an invalid operation names the right parameter. */
+    static String instance(CallerNames names, String given) throws RpcException {
+        String instance = names.require("instanceId", given);
         var unused = Arguments.valid("instanceId", () -> new QuorumOperation.RegisterInstance(instance));
+        return instance;
     }
 }

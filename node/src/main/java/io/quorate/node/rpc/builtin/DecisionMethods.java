@@ -24,6 +24,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
@@ -46,20 +47,29 @@ final class DecisionMethods {
     private final Signer account;
     private final StateReads reads;
     private final RevealGate gate;
+    private final CallerNames names;
 
-    DecisionMethods(InstanceCalls instances, SignedCalls calls, Signer account, StateReads reads, RevealGate gate) {
+    DecisionMethods(
+            InstanceCalls instances,
+            SignedCalls calls,
+            Signer account,
+            StateReads reads,
+            RevealGate gate,
+            CallerNames names) {
         this.instances = instances;
         this.calls = calls;
         this.account = account;
         this.reads = reads;
         this.gate = gate;
+        this.names = names;
     }
 
     private record Opening(
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
             String decision,
 
-            @Doc("size of an open electorate, made up of the first instances to vote; alternative to instances")
+            @Doc(
+                    "size of an open electorate, made up of the first of the opener's own instances to vote; alternative to instances")
             @Values(min = 1, max = Electorate.MAX_SIZE, fallback = "" + DecisionRules.DEFAULT_TOTAL)
             Optional<Integer> totalInstances,
 
@@ -102,12 +112,14 @@ final class DecisionMethods {
             @Doc("how many votes for the value make a group count; default: 1") @Values(min = 1)
             Optional<Integer> perGroup) {}
 
-    private record InstanceId(@Values(min = 1, max = 64) String text) {}
+    private record InstanceId(
+            @Values(min = 1, max = CommonFields.MAX_INSTANCE)
+            String text) {}
 
     private record Group(@Values(min = 1) List<InstanceId> instances) {}
 
     @RpcFunction(value = "system.quorum.open", errors = ErrorCode.STALE, signed = true, scope = Scope.ADMIN)
-    @Doc("Opens a decision with explicit rules, signed by this node's account; returns the decision.")
+    @Doc("Opens a decision with explicit rules, signed by this node's operator key; returns the decision.")
     CompletableFuture<RpcAnswer<Changed>> open(Opening opening, Arguments call) throws RpcException {
         if (opening.instances().isPresent() && opening.totalInstances().isPresent()) {
             throw Arguments.invalid("totalInstances", "cannot be combined with instances");
@@ -119,6 +131,7 @@ final class DecisionMethods {
         refuse("minGroups", !grouped && opening.minGroups().isPresent(), "requires groups");
         refuse("perGroup", !grouped && opening.perGroup().isPresent(), "requires groups");
         BallotRule ballot = ballot(opening);
+
         Electorate electorate = Arguments.valid(grouped ? "groups" : "instances", () -> electorate(opening));
         Weighting weighting = Weighting.valueOf(opening.weighting().toUpperCase(Locale.ROOT));
         QuorumKind quorum = QuorumKind.valueOf(opening.quorum().toUpperCase(Locale.ROOT));
@@ -126,17 +139,19 @@ final class DecisionMethods {
                 grouped || quorum == QuorumKind.GROUPS ? "quorum" : "weighting",
                 () -> new DecisionRules(electorate, quorum, weighting, ballot));
         // Checks one parameter at a time, so that the error names the right one.
-        String topic = opening.decision();
+        String topic = names.require("decision", opening.decision());
         var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation = Arguments.valid("instances", () -> new QuorumOperation.OpenDecision(topic, rules));
         return calls.send(account, operation, done -> done).thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
-    private static Electorate electorate(Opening opening) {
+    private Electorate electorate(Opening opening) {
         if (opening.groups().isPresent()) {
             List<List<String>> groups = opening.groups().get().stream()
-                    .map(group ->
-                            group.instances().stream().map(InstanceId::text).toList())
+                    .map(group -> group.instances().stream()
+                            .map(InstanceId::text)
+                            .map(names::complete)
+                            .toList())
                     .toList();
             return new Electorate.Grouped(
                     groups,
@@ -144,8 +159,10 @@ final class DecisionMethods {
                     opening.perGroup().orElse(1));
         }
         return opening.instances()
-                .<Electorate>map(listed -> new Electorate.Listed(
-                        listed.stream().map(InstanceId::text).toList()))
+                .<Electorate>map(listed -> new Electorate.Listed(listed.stream()
+                        .map(InstanceId::text)
+                        .map(names::complete)
+                        .toList()))
                 .orElseGet(() -> new Electorate.Open(opening.totalInstances().orElse(DecisionRules.DEFAULT_TOTAL)));
     }
 
@@ -179,16 +196,17 @@ final class DecisionMethods {
             + " it; returns the decision. Compute the commitment yourself, and keep the value and the nonce until"
             + " the commit deadline has passed.")
     CompletableFuture<RpcAnswer<Changed>> commit(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
-            @Doc("BLAKE3 hash of the vote and a nonce: see ledger.md") Hash commitment,
+            @Doc("BLAKE3 hash of the vote, with its full names, and a nonce: see ledger.md") Hash commitment,
             Arguments call)
             throws RpcException {
-        CommonFields.checkInstance(instanceId);
+        String instance = CommonFields.instance(names, instanceId);
+        String topic = names.require("decision", decision);
         Operation operation =
-                Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instanceId, decision, commitment));
-        return calls.send(instances.prepare(instanceId, operation), done -> done)
-                .thenCompose(sent -> changed(decision, sent, call.caller()));
+                Arguments.valid("decision", () -> new QuorumOperation.CommitBallot(instance, topic, commitment));
+        return calls.send(instances.prepare(instance, operation), done -> done)
+                .thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
     @RpcFunction(
@@ -205,7 +223,7 @@ final class DecisionMethods {
     @Doc("Reveals an instance's vote in a secret ballot, signed with the key that this node created for it; refused"
             + " until a block at or after the commit deadline is final.")
     CompletableFuture<RpcAnswer<Changed>> reveal(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64) String instanceId,
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) String instanceId,
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) String decision,
             @Doc(CommonFields.VALUE) @Values(min = 1, max = 4_096) String value,
             @Doc("the nonce of the commitment") @Values(min = Commitment.NONCE_BYTES, max = Commitment.NONCE_BYTES)
@@ -213,13 +231,14 @@ final class DecisionMethods {
             Arguments call)
             throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
-        CommonFields.checkInstance(instanceId);
-        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(decision));
+        String instance = CommonFields.instance(names, instanceId);
+        String topic = names.require("decision", decision);
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation =
-                Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instanceId, decision, value, nonce));
-        gate.check(decision);
-        return calls.send(instances.prepare(instanceId, operation), done -> done)
-                .thenCompose(sent -> changed(decision, sent, call.caller()));
+                Arguments.valid("value", () -> new QuorumOperation.RevealBallot(instance, topic, value, nonce));
+        gate.check(topic);
+        return calls.send(instances.prepare(instance, operation), done -> done)
+                .thenCompose(sent -> changed(topic, sent, call.caller()));
     }
 
     private CompletableFuture<RpcAnswer<Changed>> changed(String topic, RpcAnswer<Executed> sent, Caller caller) {

@@ -1,6 +1,7 @@
 package io.quorate.node.rpc.builtin;
 
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.module.Names;
 import io.quorate.chain.module.Operation;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.ledger.LedgerQueries;
@@ -19,12 +20,24 @@ public record InstanceCalls(NodeService node, InstanceKeys keys) {
      * @throws RpcException if the node has no such key
      */
     SignedCalls.Ready prepare(String instance, Operation operation) throws RpcException {
-        Optional<Signer> key = keys.find(instance);
+        Optional<MemberInstance> ofMember = Names.member(instance)
+                .flatMap(member -> MemberInstance.find(node.blocks().state(), instance));
+        if (ofMember.filter(MemberInstance::revoked).isPresent()) {
+            throw RpcError.of(
+                            ErrorCode.NO_INSTANCE_KEY,
+                            "the key of instance \"" + instance
+                                    + "\" is revoked: its member may give it a new one (quorate register --new-key)")
+                    .with("code", QuorumFailures.INSTANCE_REVOKED.code())
+                    .asException();
+        }
+        Optional<Signer> key = Names.member(instance).isPresent()
+                ? ofMember.flatMap(found -> keys.find(instance, found.key()))
+                : keys.find(instance);
         if (key.isPresent()) {
             return new SignedCalls.Ready(Optional.of(instance), key.get(), operation);
         }
-        boolean elsewhere =
-                new LedgerQueries(node.blocks().state()).instance(instance).isPresent();
+        boolean elsewhere = ofMember.isPresent()
+                || new LedgerQueries(node.blocks().state()).instance(instance).isPresent();
         throw RpcError.of(
                         ErrorCode.NO_INSTANCE_KEY,
                         elsewhere

@@ -11,16 +11,17 @@ import io.quorate.api.text.Quoted;
 import io.quorate.api.text.QuotedName;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.LedgerQueries.DecisionView;
-import io.quorate.ledger.LedgerQueries.InstanceView;
 import io.quorate.ledger.Summary;
 import io.quorate.node.rpc.Arguments;
 import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.StateReads;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,10 +32,12 @@ final class StateMethods {
 
     private final NodeService node;
     private final StateReads reads;
+    private final CallerNames names;
 
-    StateMethods(NodeService node, StateReads reads) {
+    StateMethods(NodeService node, StateReads reads, CallerNames names) {
         this.node = node;
         this.reads = reads;
+        this.names = names;
     }
 
     @RpcFunction(
@@ -44,8 +47,8 @@ final class StateMethods {
     @Doc("A decision with its rules, votes, tally and result; an instance; or, without parameters, a summary of the"
             + " ledger.")
     CompletableFuture<RpcAnswer<State>> state(
-            @Doc("the decision's topic") @Values(min = 1, max = 128) Optional<String> decision,
-            @Doc("the instance") @Values(min = 1, max = 64) Optional<String> instanceId,
+            @Doc(CommonFields.DECISION) @Values(min = 1, max = 128) Optional<String> decision,
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE) Optional<String> instanceId,
             @Doc("the first vote, commitment and elector, or decision, to list")
                     @Values(min = 0, max = Integer.MAX_VALUE, fallback = "0")
                     int offset,
@@ -58,11 +61,11 @@ final class StateMethods {
             LedgerQueries queries = new LedgerQueries(state);
             Optional<DecisionView> found = Optional.empty();
             if (decision.isPresent()) {
-                found = Optional.of(decision(queries, decision.get(), asOf.timeMillis()));
+                found = Optional.of(decision(queries, names.require("decision", decision.get()), asOf.timeMillis()));
             }
             Optional<Instance> instance = Optional.empty();
             if (instanceId.isPresent()) {
-                instance = Optional.of(instance(queries, instanceId.get(), found));
+                instance = Optional.of(instance(state, names.require("instanceId", instanceId.get()), found));
             }
             return new State(
                     asOf.height(),
@@ -79,20 +82,33 @@ final class StateMethods {
         return queries.decision(topic, now).orElseThrow(() -> RpcException.notFound("no decision " + Quoted.of(topic)));
     }
 
-    private static Instance instance(LedgerQueries queries, String id, Optional<DecisionView> decision)
+    private static Instance instance(ReadableState state, String id, Optional<DecisionView> decision)
             throws RpcException {
-        InstanceView instance = queries.instance(id)
+        Optional<DecisionJson.VoteJson> vote = decision.flatMap(view -> view.votes().stream()
+                .filter(each -> each.instance().equals(id))
+                .map(DecisionJson.VoteJson::of)
+                .findFirst());
+        return MemberInstance.find(state, id)
+                .map(found -> new Instance(
+                        id,
+                        found.key(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(found.prefixes()),
+                        Optional.of(found.revoked()),
+                        vote))
+                .or(() -> new LedgerQueries(state)
+                        .instance(id)
+                        .map(guest -> new Instance(
+                                id,
+                                guest.publicKey(),
+                                Optional.of(guest.height()),
+                                Optional.of(guest.transaction()),
+                                Optional.empty(),
+                                Optional.empty(),
+                                vote)))
                 .orElseThrow(
                         () -> RpcException.notFound("instance \"" + QuotedName.shown(id) + "\" is not registered"));
-        return new Instance(
-                instance.id(),
-                instance.publicKey(),
-                instance.height(),
-                instance.transaction(),
-                decision.flatMap(view -> view.votes().stream()
-                        .filter(vote -> vote.instance().equals(id))
-                        .map(DecisionJson.VoteJson::of)
-                        .findFirst()));
     }
 
     private Totals summary(LedgerQueries queries, BlockTime now, long offset, int limit) {

@@ -17,6 +17,7 @@ import io.quorate.node.rpc.RpcAnswer;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.ReadOptions;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.StateReads;
@@ -27,18 +28,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The methods {@code kv.get} and {@code kv.put} of the key-value store. Writes are signed by the node's account. */
+/** The methods {@code kv.get} and {@code kv.put} of the key-value store. The node's operator key signs writes. */
 final class ValueMethods {
-    private static final String KEY = "the key, up to 256 bytes of UTF-8";
+    private static final String KEY =
+            "the key: MEMBER/NAME, or NAME for this node's member; up to 256 bytes of UTF-8 in all";
 
     private final StateReads reads;
     private final Signer account;
     private final SignedCalls calls;
+    private final CallerNames names;
 
-    ValueMethods(StateReads reads, Signer account, SignedCalls calls) {
+    ValueMethods(StateReads reads, Signer account, SignedCalls calls, CallerNames names) {
         this.reads = reads;
         this.account = account;
         this.calls = calls;
+        this.names = names;
     }
 
     @RpcFunction(
@@ -49,10 +53,11 @@ final class ValueMethods {
     CompletableFuture<RpcAnswer<Value>> get(
             @Doc(KEY) @Values(min = 1, max = 256) String key, ReadOptions options, Arguments call) {
         return reads.read(options, call.caller(), (state, asOf) -> {
+            String name = names.require("key", key);
             ValueView found = new LedgerQueries(state)
-                    .value(key)
-                    .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(key) + " has no value"));
-            return new Value(key, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
+                    .value(name)
+                    .orElseThrow(() -> RpcException.notFound("the key " + Quoted.of(name) + " has no value"));
+            return new Value(name, text(found.value().toBytes()), found.value(), found.owner(), found.height(), asOf);
         });
     }
 
@@ -68,20 +73,21 @@ final class ValueMethods {
     }
 
     @RpcFunction(value = "kv.put", signed = true, scope = Scope.ADMIN)
-    @Doc("Sets the value of a key, signed by this node's account; the first writer of a key owns it.")
+    @Doc("Sets the value of a key, signed by this node's operator key.")
     CompletableFuture<RpcAnswer<Written>> put(
             @Doc(KEY) @Values(min = 1, max = 256) String key,
             @Doc("the value, up to 32768 bytes of UTF-8") String value)
             throws RpcException {
+        String name = names.require("key", key);
         Bytes bytes = Bytes.of(value.getBytes(StandardCharsets.UTF_8));
         // Checks one parameter at a time, so that the error names the right one.
-        var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(key, Optional.empty()));
-        Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(key, bytes, Optional.empty()));
+        var unused = Arguments.valid("key", () -> new KvOperation.DeleteValue(name, Optional.empty()));
+        Operation operation = Arguments.valid("value", () -> new KvOperation.PutValue(name, bytes, Optional.empty()));
         return calls.send(
                 account,
                 operation,
                 done -> new Written(
-                        key,
+                        name,
                         ((KvResult.Put) KvResult.decode(done.result().toBytes())).created(),
                         done.height(),
                         done.id()));

@@ -18,6 +18,7 @@ import io.quorate.node.rpc.RpcError;
 import io.quorate.node.rpc.RpcException;
 import io.quorate.node.rpc.RpcFunction;
 import io.quorate.node.rpc.access.Scope;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.SignedCalls;
 import io.quorate.node.rpc.methods.SignedCalls.CircuitOpen;
 import io.quorate.node.rpc.methods.SignedCalls.Executed;
@@ -43,14 +44,16 @@ final class VoteMethods {
 
     private final InstanceCalls instances;
     private final SignedCalls calls;
+    private final CallerNames names;
 
-    VoteMethods(InstanceCalls instances, SignedCalls calls) {
+    VoteMethods(InstanceCalls instances, SignedCalls calls, CallerNames names) {
         this.instances = instances;
         this.calls = calls;
+        this.names = names;
     }
 
     private record Ballot(
-            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = 64)
+            @Doc(CommonFields.INSTANCE) @Values(min = 1, max = CommonFields.MAX_INSTANCE)
             String instanceId,
 
             @Doc(CommonFields.DECISION) @Values(min = 1, max = 128)
@@ -92,13 +95,12 @@ final class VoteMethods {
 
     private Prepared prepare(Ballot ballot) throws RpcException {
         // Checks one parameter at a time, so that the error names the right one.
-        CommonFields.checkInstance(ballot.instanceId());
-        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(ballot.decision()));
+        String instance = CommonFields.instance(names, ballot.instanceId());
+        String topic = names.require("decision", ballot.decision());
+        var unused = Arguments.valid("decision", () -> new QuorumOperation.PruneDecision(topic));
         Operation operation = Arguments.valid(
-                "value",
-                () -> new QuorumOperation.CastVote(
-                        ballot.instanceId(), ballot.decision(), ballot.value(), ballot.totalInstances()));
-        return instances.prepare(ballot.instanceId(), operation);
+                "value", () -> new QuorumOperation.CastVote(instance, topic, ballot.value(), ballot.totalInstances()));
+        return instances.prepare(instance, operation);
     }
 
     private Prepared prepareOrFail(Ballot ballot) {

@@ -19,13 +19,16 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /** The methods {@code subscribe} and {@code unsubscribe} (ledger.md, JSON-RPC). */
 public final class SubscriptionMethods {
     private final Feed feed;
+    private final UnaryOperator<String> fullName;
 
-    /** Creates the methods for a feed. */
-    public SubscriptionMethods(Feed feed) {
+    /** @param fullName completes the topic of a decision */
+    public SubscriptionMethods(Feed feed, UnaryOperator<String> fullName) {
+        this.fullName = fullName;
         this.feed = feed;
     }
 
@@ -116,7 +119,7 @@ public final class SubscriptionMethods {
         return switch (label) {
             case "blocks" -> new Topic.Blocks();
             case "finality" -> new Topic.Finality();
-            case "decisions" -> new Topic.Decisions(decision);
+            case "decisions" -> new Topic.Decisions(decision.map(fullName));
             case "evidence" -> new Topic.Evidence();
             default ->
                 new Topic.Transactions(

@@ -48,7 +48,11 @@ public final class Methods {
                 new ChainMethods(node),
                 new ArchiveMethods(node),
                 new ReceiptMethods(
-                        node, reads, scanPermit, Math.max(1, config.calls().workers() - 1)),
+                        node,
+                        reads,
+                        scanPermit,
+                        Math.max(1, config.calls().workers() - 1),
+                        new CallerNames(node, account.publicKey())),
                 new ConsensusMethods(node, names),
                 new RotationMethods(node, account, calls),
                 new RecentMethods(node, clocks.wall()),

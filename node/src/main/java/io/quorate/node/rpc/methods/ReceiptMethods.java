@@ -43,12 +43,14 @@ final class ReceiptMethods {
     private final NodeService node;
     private final StateReads reads;
     private final LedgerEntries entries = new LedgerEntries();
+    private final CallerNames names;
     private final Semaphore permits;
     /** Allows one proof of absence at a time, as each reads all transaction ids of an hour. */
     private final Semaphore absencePermit;
 
     /** @param maxConcurrent maximum number of receipts built at a time, so that long ones cannot occupy all workers */
-    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int maxConcurrent) {
+    ReceiptMethods(NodeService node, StateReads reads, Semaphore absencePermit, int maxConcurrent, CallerNames names) {
+        this.names = names;
         this.absencePermit = absencePermit;
         this.node = node;
         this.reads = reads;
@@ -101,7 +103,9 @@ final class ReceiptMethods {
                     limited((state, asOf) -> ofTransaction(tx.get(), expiryMillis, state, from)));
         }
         String kind = key.isPresent() ? table.orElse(LedgerEntries.KEY) : LedgerEntries.DECISION;
-        String name = key.or(() -> decision).orElseThrow();
+        String given = key.or(() -> decision).orElseThrow();
+        // Only the built-in modules are known to have keys of the form member/name.
+        String name = table.isPresent() ? given : names.require(kind, given);
         var unused = key(kind, name);
         return reads.read(
                 options,
@@ -220,7 +224,8 @@ final class ReceiptMethods {
             ReadOptions options,
             Arguments call)
             throws RpcException {
-        StateKey stateKey = key(LedgerEntries.KEY, key);
+        String name = names.require(LedgerEntries.KEY, key);
+        StateKey stateKey = key(LedgerEntries.KEY, name);
         return reads.read(options, call.caller(), (state, asOf) -> {
             BlockHeader header = node.blocks()
                     .header(state.height())
@@ -228,7 +233,7 @@ final class ReceiptMethods {
             Optional<byte[]> entry = state.get(stateKey);
             SparseMerkleProof proof = new ChainQueries(state).prove(stateKey);
             return new KeyProof(
-                    key,
+                    name,
                     header.height(),
                     header.id(),
                     header.stateRoot(),

@@ -30,6 +30,7 @@ import io.quorate.node.rpc.builtin.BuiltInRpc;
 import io.quorate.node.rpc.builtin.InstanceKeys;
 import io.quorate.node.rpc.feed.Feed;
 import io.quorate.node.rpc.feed.SubscriptionMethods;
+import io.quorate.node.rpc.methods.CallerNames;
 import io.quorate.node.rpc.methods.Methods;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.transport.Clocks;
@@ -82,11 +83,11 @@ public final class RpcServer implements AutoCloseable {
         Workers workers = new Workers(config.calls().workers(), config.calls().queued());
         List<RpcMethod> methods = Methods.of(node, keys.account(), new BuiltInRpc(node, keys), workers, config, clocks);
         Feed feed = new Feed(node, config.subscriptions(), clocks.nanos(), new WorkBudget(clocks, node::shedding));
-        UnaryOperator<String> fullName = UnaryOperator.identity();
+        UnaryOperator<String> fullName = new CallerNames(node, keys.account().publicKey())::complete;
         List<RpcMethod> all = Stream.concat(
                         methods.stream(),
                         Stream.of(
-                                        new SubscriptionMethods(feed),
+                                        new SubscriptionMethods(feed, fullName),
                                         new TokenMethods(config.access().tokens(), fullName, clocks.wall()))
                                 .flatMap(RpcFunctions::of))
                 .toList();

@@ -1,0 +1,53 @@
+package io.quorate.cli.bench;
+
+import io.quorate.api.rpc.LedgerAnswers.Identity;
+import io.quorate.crypto.signature.SignatureScheme;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.OperatorException;
+import io.quorate.protocol.types.Access;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+
+/**
+ * A key that signs, and the prefix of the keys of the store that it writes. No two senders share a prefix, in this run
+ * or in another.
+ */
+record BenchSender(Signer signer, String prefix) {
+    private static final String BENCH = "bench/";
+    private static final int NAME_DIGITS = 16;
+
+    /** A new key, which only an open chain accepts. */
+    static BenchSender guest(SignatureScheme scheme, SecureRandom random) {
+        Signer signer = scheme.signer(scheme.generateSeed(random));
+        return new BenchSender(signer, BENCH + signer.publicKey().toHex().substring(0, NAME_DIGITS) + "/");
+    }
+
+    /**
+     * A key of the user's.
+     *
+     * @throws OperatorException if that key may write nothing
+     */
+    static BenchSender of(Signer signer, Identity identity, SecureRandom random) {
+        return new BenchSender(
+                signer, writable(identity) + BENCH + HexFormat.of().toHexDigits(random.nextLong()) + "/");
+    }
+
+    private static String writable(Identity key) {
+        String namespace = key.member().map(member -> member + "/").orElse("");
+        if (key.revoked()) {
+            throw OperatorException.failure("--key: key " + key.publicKey() + " is revoked");
+        }
+        if (key.operator()) {
+            return namespace;
+        }
+        if (!key.prefixes().isEmpty()) {
+            return namespace + key.prefixes().get(0);
+        }
+        if (key.access() == Access.OPEN) {
+            return "";
+        }
+        throw OperatorException.failure(
+                "--key: key " + key.publicKey()
+                        + " may not write on this chain: use an operator key, or an instance key that was registered with --prefix");
+    }
+}

@@ -1,0 +1,36 @@
+package io.quorate.cli.decisions;
+
+import io.quorate.api.json.Json;
+import io.quorate.api.rpc.LedgerAnswers.Revoked;
+import io.quorate.cli.rpc.ClientCommand;
+import io.quorate.cli.rpc.RpcClient;
+import io.quorate.cli.terminal.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate revoke}. */
+@Command(
+        name = "revoke",
+        header = "Revoke the key of one of your member's instances.",
+        description =
+                "%nThe node's operator key signs. The instance's earlier votes stand. To replace its key instead, or to let it"
+                        + " vote again later, use quorate register --new-key.%n",
+        footer = {"", "Example:", "  quorate revoke sensor-1"})
+public final class RevokeCommand extends ClientCommand<Revoked> {
+    @Parameters(paramLabel = "INSTANCE", description = "MEMBER/NAME, or NAME for the node's member.")
+    private String instance = "";
+
+    public RevokeCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    protected Revoked execute(RpcClient client, Terminal terminal) throws InterruptedException {
+        return client.call("system.revoke", Json.object().put("instanceId", instance), Revoked.class);
+    }
+
+    @Override
+    protected void show(Revoked answer, Terminal terminal) {
+        terminal.show("revoked " + answer.instanceId() + " in block " + answer.height());
+    }
+}

@@ -1,0 +1,38 @@
+package io.quorate.cli.options;
+
+import io.quorate.cli.terminal.Terminal;
+import io.quorate.crypto.keystore.KeyDescription;
+import io.quorate.crypto.keystore.KeyEntry;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.node.config.OperatorException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Reads a key from the file that an option names. */
+public final class KeyFiles {
+    private static final String EXTENSION = ".json";
+
+    private KeyFiles() {}
+
+    /** Asks for a passphrase only if the file is encrypted. */
+    public static Signer load(String option, Path path, Optional<Path> passphraseFile, Terminal terminal) {
+        String name = String.valueOf(path.getFileName());
+        Path directory = Optional.ofNullable(path.getParent()).orElse(Path.of("."));
+        if (!name.endsWith(EXTENSION) || !Files.isRegularFile(path)) {
+            throw OperatorException.usage(
+                    option + " " + path + ": no such key file (the name must end in " + EXTENSION + ")");
+        }
+        String key = name.substring(0, name.length() - EXTENSION.length());
+        Keystore keystore = Keystore.open(directory);
+        boolean withoutPassphrase =
+                !keystore.describe(key).map(KeyDescription::encrypted).orElse(true) && passphraseFile.isEmpty();
+        try (KeystorePassphrase keystorePassphrase =
+                KeystorePassphrase.obtain(withoutPassphrase, passphraseFile, terminal, false)) {
+            return keystore.load(key, keystorePassphrase.passphrase())
+                    .map(KeyEntry::signer)
+                    .orElseThrow(() -> OperatorException.usage(option + " " + path + ": no such key file"));
+        }
+    }
+}

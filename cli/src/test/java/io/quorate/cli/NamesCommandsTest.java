@@ -1,0 +1,193 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorate.api.json.Json;
+import io.quorate.node.rpc.CounterNode;
+import io.quorate.protocol.types.Access;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** members.md, Names: commands and RPC on a chain that only its member alice may write to. */
+class NamesCommandsTest {
+    private static Optional<CounterNode> started = Optional.empty();
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private final CounterNode node = started.orElseThrow();
+
+    @BeforeAll
+    static void start(@TempDir Path base) throws Exception {
+        started = Optional.of(CounterNode.start(base, Access.MEMBERS));
+    }
+
+    @AfterAll
+    static void stop() {
+        started.ifPresent(CounterNode::close);
+    }
+
+    @BeforeEach
+    void generateKeys() {
+        for (String name : List.of("me", "next")) {
+            assertThat(CommandResult.of(
+                                    "key",
+                                    "generate",
+                                    "--purpose=instance",
+                                    "--name=" + name,
+                                    "--no-passphrase",
+                                    "--base-path=" + directory)
+                            .status())
+                    .isZero();
+        }
+    }
+
+    /** Runs a command line against the node. DIR is the directory; CHAIN, KEY and NEXT stand for options. */
+    private CommandResult run(String line) {
+        return CommandResult.of(Stream.concat(Stream.of(line.split(" ")), Stream.of("--rpc=" + node.url()))
+                .map(word -> switch (word) {
+                    case "CHAIN" -> "--chain=" + node.genesisFile();
+                    case "KEY" -> "--key=" + directory.resolve("keystore/me.json");
+                    case "NEXT" -> "--key=" + directory.resolve("keystore/next.json");
+                    default -> word.replace('\'', '"').replace("DIR", directory.toString());
+                })
+                .toArray(String[]::new));
+    }
+
+    private String output(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as(result.err()).isZero();
+        return result.out();
+    }
+
+    private String error(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as(result.out()).isNotZero();
+        assertThat(result.err()).hasLineCount(1);
+        return result.err();
+    }
+
+    @Test
+    void theNodeCompletesNamesWithItsMemberAndReceiptsHoldTheFullOnes() throws IOException {
+        assertThat(output("register ann")).startsWith("registered alice/ann in block");
+        assertThat(output("register alice/ann")).startsWith("registered alice/ann earlier");
+        assertThat(output("open lunch --instances ann"))
+                .contains("\"alice/lunch\"", "alice/ann", "by member \"alice\"");
+        assertThat(output("vote --instance ann --decision lunch --value soup")).contains("decided: \"soup\"");
+        assertThat(output("decision lunch")).isEqualTo(output("decision alice/lunch"));
+        assertThat(output("kv put colour blue")).startsWith("created \"alice/colour\"");
+        assertThat(output("kv get colour")).isEqualTo("blue\n");
+        assertThat(output("receipt --decision lunch")).contains("\"alice/lunch\"");
+        assertThat(output("receipt --key colour")).contains("\"alice/colour\"");
+        assertThat(output("query quorum {'instance':'alice/ann'}")).contains("alice/ann", "account");
+
+        assertThat(error("register bob/ann")).contains("FOREIGN_NAME");
+        assertThat(error("kv put bob/colour red")).contains("NOT_OWNER", "namespace");
+        assertThat(error("open bob/lunch --instances ann")).contains("NOT_OWNER", "namespace");
+    }
+
+    @Test
+    void aFreshKeyWritesNothing() throws IOException {
+        Files.writeString(directory.resolve("forgery.json"), """
+                [{"operation": "registerInstance", "instanceId": "a"},
+                 {"operation": "openDecision", "decision": "release-7", "instances": ["a"]},
+                 {"operation": "castVote", "instanceId": "a", "decision": "release-7", "value": "approve"}]""");
+
+        assertThat(error("send DIR/forgery.json KEY")).contains("UNKNOWN_SENDER");
+        assertThat(error("send DIR/forgery.json KEY CHAIN")).contains("UNKNOWN_SENDER");
+        assertThat(error("decision release-7")).contains("no decision \"alice/release-7\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ci-1, KEY", "ci-2, KEY CHAIN"})
+    void anOwnKeyWritesUnderItsPrefixesOnly(String name, String key) throws IOException {
+        output("register " + name + " --prefix " + name + ". " + key);
+        Files.writeString(
+                directory.resolve("put.json"),
+                "{\"operation\": \"putValue\", \"key\": \"" + name + ".b\", \"value\": \"v\"}");
+
+        assertThat(output("kv put " + name + ".a v " + key)).contains("\"alice/" + name + ".a\"");
+        assertThat(output("send DIR/put.json " + key)).contains("\"alice/" + name + ".b\"");
+        assertThat(output("call kv {'delete':{'key':'alice/" + name + ".b'}} " + key))
+                .contains("deleted");
+        assertThat(output("open " + name + ".build --instances " + name + " " + key))
+                .contains("\"alice/" + name + ".build\"");
+        assertThat(output("vote --instance " + name + " --decision " + name + ".build --value ok " + key))
+                .contains("decided");
+
+        assertThat(error("kv put budget 0 " + key)).contains("NOT_OWNER", "prefixes");
+        assertThat(error(
+                        "vote --instance " + name + " --decision release-8 --value approve --total-instances 1 " + key))
+                .contains("NO_SUCH_DECISION", "may not open");
+        assertThat(error("register " + name + " --prefix release- " + key)).contains("other prefixes");
+        assertThat(error("vote --instance " + name + " --decision any --value v"))
+                .contains("its key is not on this node");
+    }
+
+    @Test
+    void anInstanceGetsNewKeysAndIsRevokedButKeepsItsVote() {
+        output("register ben --prefix ben- KEY");
+        output("register cleo");
+        output("open budget --instances ben,cleo");
+        String vote = "vote --instance ben --decision budget --value yes";
+        output(vote + " KEY");
+
+        assertThat(error("register ben NEXT")).contains("INSTANCE_TAKEN", "--new-key");
+        output("register ben --new-key NEXT");
+        assertThat(error(vote + " KEY")).contains("KEY_REVOKED");
+        assertThat(error(vote + " NEXT")).contains("ALREADY_VOTED");
+        output("kv put ben-kept yes NEXT");
+
+        output("register ben --new-key");
+        output("register ben --new-key");
+        assertThat(error(vote)).contains("ALREADY_VOTED");
+        assertThat(output("revoke ben")).startsWith("revoked alice/ben in block");
+        assertThat(error(vote)).contains("is revoked");
+        assertThat(error("register ben")).contains("is revoked", "--new-key");
+        assertThat(output("vote --instance cleo --decision budget --value yes")).contains("decided: \"yes\"");
+    }
+
+    @Test
+    void aSecretBallotCommitsToTheFullNames() throws Exception {
+        output("register dan");
+        output("register eve KEY");
+        Instant deadline = Instant.now().plus(Duration.ofHours(1));
+        output("open chair --instances dan,eve --secret --commits-until " + deadline + " --reveals-until 2h");
+        String ballot = " --decision chair --ballots DIR/ballots";
+
+        assertThat(output("commit --instance dan --value red" + ballot))
+                .contains("--instance alice/dan --decision alice/chair");
+        assertThat(output("commit --instance eve --value red KEY CHAIN" + ballot))
+                .contains("--instance alice/eve --decision alice/chair");
+        // The saved ballot is found under either name.
+        assertThat(error("reveal --instance dan" + ballot)).contains("TOO_EARLY");
+        assertThat(error("reveal --instance alice/eve KEY" + ballot)).contains("TOO_EARLY");
+    }
+
+    @Test
+    void benchNeedsAKeyThatMayWrite() {
+        String bench = "bench --duration 2s --warmup 0s --clients 2 --json";
+        output("register load --prefix load/ KEY");
+        output("register idle NEXT");
+
+        assertThat(error(bench)).contains("only members write", "--key");
+        assertThat(error(bench + " NEXT")).contains("may not write", "--prefix");
+        JsonNode report = Json.read(output(bench + " KEY").getBytes(StandardCharsets.UTF_8));
+        assertThat(report.path("errors")).isEmpty();
+    }
+}

@@ -1,0 +1,130 @@
+package io.quorate.node.rpc.builtin;
+
+import com.google.protobuf.ByteString;
+import io.quorate.api.rpc.LedgerAnswers.Registered;
+import io.quorate.api.rpc.LedgerAnswers.Revoked;
+import io.quorate.chain.governance.InstanceRules;
+import io.quorate.chain.members.KeyPossession;
+import io.quorate.chain.members.MemberFailures;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.module.Operation;
+import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.proto.MembersProto.Member;
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.ledger.quorum.QuorumFailures;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.Caller;
+import io.quorate.node.rpc.RpcAnswer;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.rpc.methods.ReadOptions;
+import io.quorate.node.rpc.methods.SignedCalls;
+import io.quorate.node.rpc.methods.StateReads;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Registers and revokes the instances of the node's member with its operator key (members.md, Members and keys). */
+record MemberInstances(NodeService node, StateReads reads, InstanceKeys keys, SignedCalls calls) {
+    /** A key that the node does not have, with its proof of possession. */
+    record OwnKey(PublicKey key, Bytes proof) {}
+
+    /**
+     * Registers an instance, unless the chain has it as it is asked for.
+     *
+     * @param own empty if the node is to create and keep the key
+     * @param prefixes empty to keep those that the instance has
+     */
+    CompletableFuture<RpcAnswer<Registered>> register(
+            String name, Optional<OwnKey> own, Optional<List<String>> prefixes, boolean newKey, Caller caller)
+            throws RpcException {
+        Member member = operatorsMember(name);
+        Optional<MemberInstance> known = MemberInstance.find(node.blocks().state(), name);
+        if (known.isPresent() && !newKey) {
+            requireSame(name, known.get(), own, prefixes);
+            // The registration is confirmed only once its block is durable.
+            return reads.read(
+                    ReadOptions.from(
+                            node.blocks().head().orElseThrow().block().header().height()),
+                    caller,
+                    (state, asOf) -> new Registered(true, name, known.get().key(), Optional.empty(), Optional.empty()));
+        }
+        List<String> granted =
+                prefixes.or(() -> known.map(MemberInstance::prefixes)).orElse(List.of());
+        var unused = Arguments.valid("prefixes", () -> InstanceRules.requirePrefixes(granted));
+        OwnKey key = own.isPresent() ? own.get() : create(name, member);
+        MembersProto.Call.Builder call = MembersProto.Call.newBuilder();
+        call.getRegisterInstanceBuilder()
+                .setName(name)
+                .setKey(Members.bytes(key.key()))
+                .setProof(ByteString.copyFrom(key.proof().toBytes()))
+                .addAllPrefixes(granted);
+        return calls.send(
+                keys.account(),
+                Operation.of(Members.MODULE, call.build()),
+                done -> new Registered(
+                        true, name, key.key().address(), Optional.of(done.height()), Optional.of(done.id())));
+    }
+
+    CompletableFuture<RpcAnswer<Revoked>> revoke(String name) throws RpcException {
+        var unused = operatorsMember(name);
+        return calls.send(
+                keys.account(), InstanceRules.revoke(name), done -> new Revoked(name, done.height(), done.id()));
+    }
+
+    /** Refuses what the chain would refuse, before a key file is created for it. */
+    private Member operatorsMember(String name) throws RpcException {
+        Sender operator =
+                new Members(node.blocks().state()).sender(keys.account().publicKey());
+        if (!operator.has(Role.OPERATOR)) {
+            throw RegisterMethods.refused(
+                    MemberFailures.NOT_AN_OPERATOR.code(),
+                    "this node's key " + operator.address()
+                            + " is not an active operator key: use a node of your member, or let its owner add the key");
+        }
+        Member member = operator.active().orElseThrow().member();
+        if (!operator.owns(name)) {
+            throw RegisterMethods.refused(
+                    MemberFailures.FOREIGN_NAME.code(),
+                    "instance \"" + name + "\" is not in the namespace of this node's member, " + member.getName());
+        }
+        return member;
+    }
+
+    private void requireSame(String name, MemberInstance known, Optional<OwnKey> own, Optional<List<String>> prefixes)
+            throws RpcException {
+        if (known.revoked()) {
+            throw taken(name, "is revoked");
+        }
+        if (own.isPresent()
+                ? !own.get().key().address().equals(known.key())
+                : keys.find(name, known.key()).isEmpty()) {
+            throw taken(name, own.isPresent() ? "has another key" : "has a key that this node does not have");
+        }
+        if (prefixes.filter(asked -> !Set.copyOf(asked).equals(Set.copyOf(known.prefixes())))
+                .isPresent()) {
+            throw taken(name, "has other prefixes, which only change with its key");
+        }
+    }
+
+    private static RpcException taken(String name, String problem) {
+        return RegisterMethods.refused(
+                QuorumFailures.INSTANCE_TAKEN.code(),
+                "instance \"" + name + "\" " + problem
+                        + ": to give it a new key, pass newKey (quorate register --new-key)");
+    }
+
+    private OwnKey create(String name, Member member) throws RpcException {
+        RegisterMethods.requireRunning(node);
+        Members members = new Members(node.blocks().state());
+        Signer signer = keys.unregistered(name, key -> members.sender(key) instanceof Sender.Guest)
+                .orElseThrow(RegisterMethods::keyLimit);
+        ByteString proof = KeyPossession.prove(signer, member.getName(), Members.key(member.getOwner()), Role.INSTANCE);
+        return new OwnKey(signer.publicKey(), Bytes.of(proof.toByteArray()));
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorate.node.rpc.methods;
+
+import io.quorate.chain.members.Members;
+import io.quorate.chain.module.Names;
+import io.quorate.chain.proto.MembersProto;
+import io.quorate.chain.store.TableReader;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.rpc.Arguments;
+import io.quorate.node.rpc.RpcException;
+import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.types.Access;
+import java.util.Optional;
+
+/**
+ * Completes the names in a call with the node's member (members.md, Names). Thread-safe.
+ *
+ * @param operator the key that the node signs with
+ */
+public record CallerNames(NodeService node, PublicKey operator) {
+    /** The full name. On an open chain, or on a node of no member, it is the given one. */
+    public String complete(String name) {
+        return isShort(name) ? Names.complete(member(), name) : name;
+    }
+
+    /**
+     * Like {@link #complete}.
+     *
+     * @throws RpcException if the name remains short, so that nothing on this chain can have it
+     */
+    public String require(String parameter, String name) throws RpcException {
+        String full = complete(name);
+        if (isShort(full)) {
+            throw Arguments.invalid(
+                    parameter, "must be MEMBER/NAME: this node has no member's operator key to complete it with");
+        }
+        return full;
+    }
+
+    private boolean isShort(String name) {
+        return node.genesis().access() == Access.MEMBERS && Names.member(name).isEmpty();
+    }
+
+    /** A revoked key still tells which member is meant. */
+    private Optional<String> member() {
+        return new TableReader(node.blocks().state())
+                .get(Members.KEYS, operator.address().toHex())
+                .map(MembersProto.Key::getMember);
+    }
+}

@@ -6,6 +6,7 @@ import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.sync.SyncConfig;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.net.InetAddress;
@@ -95,6 +96,14 @@ public record NodeConfig(
         SNAPSHOT
     }
 
+    /** Who may connect to a node: network.md, Admission. */
+    public enum Peers {
+        /** Members' nodes, and the peers that the operator named. */
+        MEMBERS,
+        /** Everybody. */
+        OPEN
+    }
+
     /**
      * Settings of the peer-to-peer network.
      *
@@ -111,7 +120,8 @@ public record NodeConfig(
             List<String> bootnodes,
             List<String> reserved,
             boolean reservedOnly,
-            boolean mdns) {
+            boolean mdns,
+            Peers peers) {
         public Network {
             announced = List.copyOf(announced);
             bootnodes = List.copyOf(bootnodes);
@@ -186,7 +196,12 @@ public record NodeConfig(
                 settings.get(Setting.BOOTNODES),
                 settings.get(Setting.RESERVED_NODES),
                 settings.get(Setting.RESERVED_ONLY),
-                settings.get(Setting.MDNS));
+                settings.get(Setting.MDNS),
+                settings.find(Setting.PEERS).orElse(genesis.access() == Access.OPEN ? Peers.OPEN : Peers.MEMBERS));
+        if (network.peers() == Peers.OPEN && identity.validator() && genesis.access() == Access.MEMBERS) {
+            problems.add(settings.origin(Setting.PEERS)
+                    + ": a validator accepts only members' nodes: serve the public from a full node with --peers open");
+        }
         if (network.reservedOnly() && network.reserved().isEmpty()) {
             problems.add(settings.origin(Setting.RESERVED_ONLY)
                     + ": without reserved nodes this node would have no peers: list them with --reserved-nodes");

@@ -90,6 +90,12 @@ public record Setting<T>(
             flag("mdns", "Find this chain's other nodes on the local network, by multicast DNS.");
     static final Setting<List<String>> RESERVED_NODES =
             list("reserved-nodes", "ADDR[,ADDR...]", "Peers that are always connected and never banned.");
+    static final Setting<NodeConfig.Peers> PEERS = of(
+            "peers",
+            "members|open",
+            SettingTypes.PEERS,
+            "Who may connect: members' nodes, bootnodes and reserved nodes, or everybody. Default: members, unless the"
+                    + " chain is open.");
     static final Setting<Boolean> RESERVED_ONLY = flag("reserved-only", "Connect only to reserved nodes.");
     static final Setting<Integer> HALT_HEIGHT = of(
             "halt-height",

@@ -31,6 +31,7 @@ final class SettingTypes {
             new ValueType<>(SettingTypes::address, address -> quoted(address.getHostAddress()));
     static final ValueType<String> DEVELOPMENT_KEY =
             new ValueType<>(SettingTypes::developmentKey, SettingTypes::quoted);
+    static final ValueType<NodeConfig.Peers> PEERS = either(NodeConfig.Peers.MEMBERS, NodeConfig.Peers.OPEN);
     static final ValueType<NodeConfig.Sync> SYNC = either(NodeConfig.Sync.BLOCKS, NodeConfig.Sync.SNAPSHOT);
     static final ValueType<Optional<Integer>> PRUNING = new ValueType<>(
             SettingTypes::pruning, kept -> kept.map(String::valueOf).orElseGet(() -> quoted(ARCHIVE)));

@@ -369,6 +369,8 @@ final class Dialer {
                 target.notBefore = now + delay(peer, target.failures++);
                 book.failed(peer);
             }
+            // Not as often as a validator is dialled otherwise: all followers of an open node learn its address.
+            case NOT_ADMITTED -> target.notBefore = now + jittered(backOff(config.times(), target.failures++, false));
             case INCOMPATIBLE -> {
                 target.failures++;
                 target.notBefore = now + jittered(config.times().maxBackoff());

@@ -44,6 +44,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         DUPLICATE,
         /** The handshake failed; a retry may succeed. */
         FAILED,
+        /** One side does not admit the other, which a new block may change. */
+        NOT_ADMITTED,
         /** The handshake cannot succeed until an operator changes something. */
         INCOMPATIBLE
     }
@@ -261,6 +263,9 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private static Outcome outcome(Refusal refusal) {
         if (refusal.cause() == Refusal.Cause.DUPLICATE) {
             return Outcome.DUPLICATE;
+        }
+        if (refusal.cause() == Refusal.Cause.NOT_A_MEMBER || refusal.cause() == Refusal.Cause.KEY_REVOKED) {
+            return Outcome.NOT_ADMITTED;
         }
         return refusal.cause().isPermanent() ? Outcome.INCOMPATIBLE : Outcome.FAILED;
     }

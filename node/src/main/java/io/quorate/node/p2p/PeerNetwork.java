@@ -230,8 +230,9 @@ public final class PeerNetwork implements Network, AutoCloseable {
 
     /** Replaces the policy that says who may connect, and drops the peers that it refuses. At first everybody may. */
     public void admit(AdmissionPolicy policy) {
-        peerTable.admit(policy);
-        wakeDialer();
+        if (peerTable.admit(policy)) {
+            wakeDialer();
+        }
     }
 
     /** Whose connection a peer's is; the public's if it is not connected. It changes with the policy. */
@@ -262,6 +263,11 @@ public final class PeerNetwork implements Network, AutoCloseable {
     /** A connected peer. */
     public Optional<PeerInfo> peer(PeerId id) {
         return peerTable.find(id).map(PeerConnection::info);
+    }
+
+    /** All peers for which {@link #isNamed} holds. */
+    public Set<PeerId> named() {
+        return peerTable.named();
     }
 
     /** Whether the operator named a peer, as a bootnode, as reserved or while the node runs. */

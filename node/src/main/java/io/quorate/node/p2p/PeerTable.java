@@ -123,16 +123,29 @@ final class PeerTable {
         return isReserved(peer) || named.contains(peer);
     }
 
+    /** All peers that the operator named. */
+    Set<PeerId> named() {
+        return Stream.concat(reserved.stream(), named.stream()).collect(Collectors.toSet());
+    }
+
     /** Sets the validators of the current set, which have slots of their own. */
     synchronized void validators(Set<PublicKey> keys) {
         validators = Set.copyOf(keys);
-        admit(given);
+        apply();
     }
 
-    /** Replaces the policy, also for the peers that are connected. */
-    synchronized void admit(AdmissionPolicy next) {
+    /** Replaces the policy, also for the peers that are connected. False if it is the same. */
+    synchronized boolean admit(AdmissionPolicy next) {
+        if (next.equals(given)) {
+            return false;
+        }
         given = next;
-        policy = next.withValidators(validators);
+        apply();
+        return true;
+    }
+
+    private void apply() {
+        policy = given.withValidators(validators);
         review();
     }
 

@@ -39,11 +39,13 @@ final class PeerNetworks {
                     .withMdns(config.network().mdns())
                     .withNames(config.identity().name(), "quorate")
                     .withDirectory(config.storage().basePath().resolve("net"));
-            return new PeerNetwork(
+            PeerNetwork network = new PeerNetwork(
                     new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::active),
                     settings,
                     MessageCodec.within(Limits.of(genesis, scheme)),
                     unverified.of(UnverifiedMemory.Holder.PARTIAL_MESSAGES));
+            network.admit(PeerAdmission.atGenesis(config));
+            return network;
         } catch (IllegalArgumentException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }

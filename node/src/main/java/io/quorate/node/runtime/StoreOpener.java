@@ -2,6 +2,7 @@ package io.quorate.node.runtime;
 
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.OperatorException;
+import io.quorate.node.log.PeerLog;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.snapshot.SnapshotBootstrap;
 import io.quorate.node.snapshot.SnapshotService;
@@ -87,7 +88,7 @@ final class StoreOpener implements AutoCloseable {
         base.create();
         installSealed();
         if (fetches(height())) {
-            SnapshotBootstrap.run(sync, network.get());
+            SnapshotBootstrap.run(sync, network.get(), new PeerLog(System::nanoTime)::refused);
             installSealed();
             requireInheritedState();
         }

@@ -40,6 +40,7 @@ import io.quorate.node.runtime.core.SeenTransactions;
 import io.quorate.node.runtime.core.TimerQueue;
 import io.quorate.node.runtime.core.VerifierPool;
 import io.quorate.node.snapshot.SnapshotService;
+import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.ingress.Verifier;
@@ -164,9 +165,10 @@ final class Wiring {
         BooleanSupplier isValidator = () -> published.snapshot().self().isPresent();
         LateBlocks lateBlocks = new LateBlocks(genesis.blockInterval(), System::nanoTime, System::currentTimeMillis);
         this.shedding = new LoadShedding(() -> lateBlocks.isLate() && isValidator.getAsBoolean(), System::nanoTime);
-        TransactionFilter filter = new TransactionFilter(chain, store);
+        TransactionFilter filter = new TransactionFilter(new GuardedApplication(chain), store);
         this.verifierPool = resources.add(new VerifierPool(
-                new Ingress(verifier, keys.validator()::holds, certified, unverified.of(Holder.NEXT_EPOCH)::resize),
+                new Ingress(verifier, keys.validator()::holds, certified, unverified.of(Holder.NEXT_EPOCH)::resize)
+                        .checking(genesis.access(), filter::admits),
                 inbox,
                 certified,
                 network::untrustedOrigin,
@@ -189,12 +191,16 @@ final class Wiring {
                 System::nanoTime,
                 InstantSource.system());
         BacklogLimit backlog = new BacklogLimit(
-                MEMPOOL.transactions(), () -> published.snapshot().aheadOfClient(), System::nanoTime);
+                MEMPOOL.transactions(), () -> published.snapshot().backlog().longest(), System::nanoTime);
         this.transactionIntake = new TransactionIntake(
                 verifier,
                 inbox,
                 events.executor(),
-                backlog::isFull,
+                transaction -> backlog.isFull(() -> published
+                        .snapshot()
+                        .backlog()
+                        .aheadOf(chain.share(store.state(), transaction), transaction.sender())),
+                transaction -> filter.refuse(transaction, new BlockTime(System.currentTimeMillis())),
                 () -> health.progress() == Progress.LEFT_BEHIND,
                 filter::isFinalized);
         this.finalityWaiters = new FinalityWaiters(store, events.executor());
@@ -246,6 +252,8 @@ final class Wiring {
         instruments.metrics().show(new NodeLevels(published, network, store, unverified).levels());
         instruments.metrics().showDisk(diskMonitor::health);
         epochs.onStart();
+        PeerAdmission admission = new PeerAdmission(config, network, store, published::sets, health::isOutdated);
+        admission.refresh();
         resources.add(network);
         PeerNetworks.start(
                 network,
@@ -266,6 +274,7 @@ final class Wiring {
                 config);
         replicaThread.start();
         snapshots.start();
+        resources.add(TimerThread.named("admission")).every(CHECK_INTERVAL, admission::refresh);
         schedule(resources);
     }
 

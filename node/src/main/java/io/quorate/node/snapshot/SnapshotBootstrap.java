@@ -36,9 +36,10 @@ public final class SnapshotBootstrap {
      * Returns when a snapshot is sealed in the staging directory, or none is available.
      *
      * @param network not started yet; closed at the end
+     * @param refusals logs failed connections, so that a node which its peers do not admit says so
      * @throws OperatorException if the node cannot listen or write, or the thread is interrupted
      */
-    public static void run(SnapshotService.Setup setup, PeerNetwork network) {
+    public static void run(SnapshotService.Setup setup, PeerNetwork network, Consumer<FailedConnection> refusals) {
         Genesis genesis = setup.config().genesis();
         PeerRateLimiter limiter =
                 new PeerRateLimiter(network, System::nanoTime, genesis.delta(), () -> Round.GENESIS, true);
@@ -57,7 +58,7 @@ public final class SnapshotBootstrap {
         try (network;
                 SnapshotService service = new SnapshotService(
                         setup, new MemoryBlockStore(), network, limiter, onStatus, outcome::completeExceptionally)) {
-            network.start(new Listener(limiter, service));
+            network.start(new Listener(limiter, service, refusals));
             service.start();
             SyncStatus last = outcome.get();
             if (last instanceof SyncStatus.Blocked blocked) {
@@ -83,7 +84,8 @@ public final class SnapshotBootstrap {
     }
 
     /** Ignores messages meant for a replica. */
-    private record Listener(PeerRateLimiter limiter, SnapshotService service) implements PeerNetwork.Listener {
+    private record Listener(PeerRateLimiter limiter, SnapshotService service, Consumer<FailedConnection> refusals)
+            implements PeerNetwork.Listener {
         @Override
         public void connected(PeerId peer, PeerInfo info) {}
 
@@ -101,7 +103,7 @@ public final class SnapshotBootstrap {
 
         @Override
         public void refused(FailedConnection connection) {
-            LOG.debug("failed connection with {}: {}", connection.address(), connection.reason());
+            refusals.accept(connection);
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
@@ -93,7 +94,7 @@ class HealthMonitorTest {
                 views,
                 0,
                 0,
-                0,
+                Backlog.EMPTY,
                 List.of(),
                 waiting,
                 SigningState.SIGNING,

@@ -11,6 +11,7 @@ import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.memory.ByteBudget;
 import io.quorate.node.rpc.access.Rights;
 import io.quorate.node.transport.Origin;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Bytes;
 import io.quorate.protocol.types.Transaction;
@@ -185,8 +186,17 @@ class ConsistentReadsTest {
 
         assertThat(read).isNotDone();
         assertThat(barrier.operations()).isEmpty();
+        assertThat(barrier.sender()).isEqualTo(node.nodeKey().publicKey());
         assertThat(node.submit(barrier).join()).isEmpty();
         assertThat(at(read, "/result/value")).isEqualTo("b");
+    }
+
+    @Test
+    void aNodeWhoseKeyIsNoMembersSaysWhyItServesNoLinearizableRead() {
+        node.behave(transaction -> new FakeNode.Fate.Refused(new Refusal("UNKNOWN_SENDER", "no member's key")));
+
+        assertThat(at(call("kv.get", "['k',0,'linearizable']"), "/error/message"))
+                .contains("not an active key of a member", "quorate member add-key");
     }
 
     private String status(Transaction transaction) {

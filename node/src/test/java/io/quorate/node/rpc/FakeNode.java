@@ -27,6 +27,7 @@ import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.runtime.NodeService;
 import io.quorate.node.runtime.clients.FinalTransaction;
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Event;
 import io.quorate.protocol.port.Application.Execution;
@@ -335,7 +336,7 @@ public final class FakeNode implements NodeService, BlockStore {
                         List.of(new VoteHoldings(subject, Signers.none(3).with(new ValidatorIndex(2)))))),
                 3,
                 300,
-                3,
+                Backlog.EMPTY,
                 List.of(EVIDENCE),
                 new Waiting.Votes(
                         VoteKind.NOTARIZE, List.of(new ValidatorIndex(0)), new VotingPower(1), new VotingPower(2)),

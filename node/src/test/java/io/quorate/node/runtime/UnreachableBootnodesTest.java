@@ -34,7 +34,8 @@ class UnreachableBootnodesTest {
                 bootnodes.stream().map(Multiaddr::toString).toList(),
                 reserved.stream().map(Multiaddr::toString).toList(),
                 false,
-                false);
+                false,
+                NodeConfig.Peers.OPEN);
         return UnreachableBootnodes.of(config, BOB, () -> nanos);
     }
 

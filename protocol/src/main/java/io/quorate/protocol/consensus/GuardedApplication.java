@@ -71,6 +71,16 @@ public record GuardedApplication(Application application) implements Application
     }
 
     @Override
+    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        return guarded(() -> application.refuseSender(state, transaction));
+    }
+
+    @Override
+    public Share share(ReadableState state, Transaction transaction) {
+        return application.share(state, transaction);
+    }
+
+    @Override
     public byte[] accusation(Evidence evidence) {
         return application.accusation(evidence);
     }

@@ -2,6 +2,7 @@ package io.quorate.protocol.ingress;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.codec.SnapshotContent;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Evidence;
@@ -10,6 +11,7 @@ import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Subject;
+import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.ValidatorIndex;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -27,6 +29,13 @@ public final class Ingress {
     private final MessageVerifier verifier;
     private final Knowledge replica;
     private final HeldMessages held;
+    private final Optional<TransactionCheck> check;
+
+    /** A check of a transaction against the final state. Thread-safe. */
+    public interface TransactionCheck {
+        /** Whether the transaction is worth verifying at this time. */
+        boolean admits(Transaction transaction, BlockTime now);
+    }
 
     /**
      * What a replica knows already, so that messages about it are not verified again. May be slightly out of date: then
@@ -72,9 +81,45 @@ public final class Ingress {
      * @param own whether a key is one of the replica's; votes of these keys are always verified
      */
     public Ingress(Verifier verifier, Predicate<PublicKey> own, Knowledge replica, Memory memory) {
-        this.held = new HeldMessages(memory);
-        this.verifier = new MessageVerifier(verifier, own, new ProposalFilter(replica));
+        this(
+                new MessageVerifier(verifier, own, new ProposalFilter(replica)),
+                replica,
+                new HeldMessages(memory),
+                Optional.empty());
+    }
+
+    private Ingress(MessageVerifier verifier, Knowledge replica, HeldMessages held, Optional<TransactionCheck> check) {
+        this.verifier = verifier;
         this.replica = replica;
+        this.held = held;
+        this.check = check;
+    }
+
+    /**
+     * This ingress for a chain. On one of members, a transaction whose sender has no right is dropped before its signature
+     * is checked. That is no fault of the peer, as either node may be behind (members.md, Members and keys).
+     */
+    public Ingress checking(Access access, TransactionCheck senders) {
+        return access == Access.MEMBERS ? new Ingress(verifier, replica, held, Optional.of(senders)) : this;
+    }
+
+    /** Whether {@link #receive} reads the state for this message, and so may wait for the disk. */
+    public boolean readsState(Message message) {
+        return check.isPresent()
+                && message instanceof Message.TransactionsMessage batch
+                && !batch.transactions().isEmpty();
+    }
+
+    private Message withoutRefused(Message message) {
+        if (check.isEmpty() || !(message instanceof Message.TransactionsMessage batch)) {
+            return message;
+        }
+        BlockTime time = replica.time();
+        return new Message.TransactionsMessage(
+                batch.round(),
+                batch.transactions().stream()
+                        .filter(transaction -> check.get().admits(transaction, time))
+                        .toList());
     }
 
     /**
@@ -108,7 +153,7 @@ public final class Ingress {
      * belongs to an epoch whose validator set is unknown: then the message is held if it may become useful.
      */
     public Optional<Input> receive(PeerId from, Message received) {
-        Message message = reduce(received);
+        Message message = withoutRefused(reduce(received));
         EpochSets sets = replica.epochSets();
         Verdict<Input.Received> verdict = verifier.verify(from, message, isKnown(message), sets);
         if (verdict instanceof Verdict.Accepted<Input.Received> accepted) {

@@ -2,7 +2,9 @@ package io.quorate.protocol.mempool;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.mempool.Source.Measure;
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
@@ -10,36 +12,47 @@ import io.quorate.protocol.types.TransactionId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.PriorityQueue;
+import java.util.SortedMap;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
- * Holds pending transactions, grouped by source: the clients of this node, and each of its peers. See consensus.md,
- * Mempool.
+ * Holds pending transactions, grouped by source. See consensus.md, Mempool.
  *
- * <p>Sender keys cost nothing, so fairness is among sources, not senders. Blocks take transactions from each source in
- * turn, oldest first. When the pool is full, the newest transaction of the peer with the largest share is evicted; its
- * origin will send it again. Transactions of this node's clients are never evicted, since the client was told that they
- * are pending. Not thread-safe.
+ * <p>A member is one source, whichever of its keys signed a transaction and whichever peer relayed it. Its lane is a
+ * second one, with limits of its own. Guests' keys cost nothing, so their sources are the clients of this node, and each
+ * of its peers.
+ *
+ * <p>Blocks take transactions from each source in turn. When the pool is full, the newest transaction of the largest
+ * source is evicted; its origin may send it again. Guests that are clients of this node are never evicted. Not
+ * thread-safe.
  */
 public final class Mempool {
     /**
-     * Maximum number of transactions with evidence. Blocks take only a few of them, so without this limit they would
+     * Maximum number of guests' transactions with evidence. Blocks take only a few of them, so without this limit they would
      * accumulate and fill the pool.
      */
     public static final int MAX_EVIDENCE = 16 * Application.MAX_ACCUSATIONS;
 
-    /** Maximum number of transactions with evidence of one sender: as many as a block takes. */
+    /** Maximum number of transactions with evidence of one guest: as many as a block takes. */
     public static final int MAX_EVIDENCE_PER_SENDER = Application.MAX_ACCUSATIONS;
+
+    /** Maximum number of transactions in a member's lane. */
+    public static final int LANE_TRANSACTIONS = 32;
+
+    /** A lane of this size takes no further transaction. The last one may exceed it, as evidence can be longer. */
+    public static final int LANE_BYTES = 512 * 1024;
+
+    static final int KEYS_PER_CHECK = 256;
 
     private final MempoolConfig config;
     private final Predicate<Transaction> hasEvidence;
@@ -49,11 +62,16 @@ public final class Mempool {
     private final Source departed = new Source();
 
     private final NavigableMap<PeerId, Source> peers = new TreeMap<>();
+    private final NavigableMap<String, Source> members = new TreeMap<>();
+    private final NavigableMap<String, Source> lanes = new TreeMap<>();
     private final NavigableMap<PublicKey, Usage> bySender = new TreeMap<>();
     private final NavigableMap<Deadline, TransactionId> byExpiry = new TreeMap<>();
+    /** All transactions outside lanes; {@link #bySender} counts the same ones. */
+    private Usage used = Usage.NONE;
+
     private long bytes;
-    private int accusations;
     private long sequence;
+    private int keysChecked;
 
     /**
      * Creates an empty mempool.
@@ -65,36 +83,7 @@ public final class Mempool {
         this.hasEvidence = hasEvidence;
     }
 
-    /** The transactions of one source by sequence number, oldest first. */
-    private static final class Source {
-        private final NavigableMap<Long, Entry> entries = new TreeMap<>();
-        private long bytes;
-        /** The sequence number at which its oldest transaction last left the pool. */
-        private long servedAt;
-
-        void put(Entry entry) {
-            entries.put(entry.number(), entry);
-            bytes += entry.transaction().size();
-        }
-
-        boolean remove(Entry entry, long now) {
-            if (!entries.isEmpty() && entries.firstKey() == entry.number()) {
-                servedAt = now;
-            }
-            boolean known = entries.remove(entry.number()) != null;
-            bytes -= known ? entry.transaction().size() : 0;
-            return known;
-        }
-    }
-
-    private record Entry(
-            Verified<Transaction> verified, long viewNumber, boolean accusation, Optional<PeerId> from, long number) {
-        Transaction transaction() {
-            return verified.value();
-        }
-    }
-
-    /** The number and size of one sender's pending transactions. */
+    /** The number and size of pending transactions. */
     private record Usage(int count, long bytes, int accusations) {
         static final Usage NONE = new Usage(0, 0, 0);
 
@@ -120,95 +109,162 @@ public final class Mempool {
     }
 
     /**
-     * Adds a transaction, if there is room. The caller must have asked the application whether it has expired or is
-     * final.
+     * Adds a transaction, if there is room. The caller must have asked the application whether it refuses it.
      *
+     * @param share whose share it counts against
      * @param from the peer that sent it; empty for a client of this node
      * @param viewNumber the number of the current view, for {@link #pendingSinceBefore}
      */
-    public Admission add(Verified<Transaction> verified, Optional<PeerId> from, long viewNumber) {
+    public Admission add(Verified<Transaction> verified, Share share, Optional<PeerId> from, long viewNumber) {
         Transaction transaction = verified.value();
         if (entries.containsKey(transaction.id())) {
             return new Admission.Known();
         }
-        Entry entry = new Entry(verified, viewNumber, hasEvidence.test(transaction), from, sequence++);
-        Usage usage = bySender.getOrDefault(transaction.sender(), Usage.NONE).plus(entry);
-        if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
-            return new Admission.Refused(
-                    Admission.Refused.SENDER_SHARE,
-                    "with this one the sender would have " + usage.count() + " transactions of " + usage.bytes()
-                            + " bytes pending, its quota is " + config.senderTransactions() + " of "
-                            + config.senderBytes() + "; retry later");
-        }
-        if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
-            return new Admission.Refused(
-                    Admission.Refused.SENDER_SHARE,
-                    "the sender has " + MAX_EVIDENCE_PER_SENDER
-                            + " transactions with evidence pending, which is its quota; retry later");
-        }
-        if (entry.accusation() && accusations >= MAX_EVIDENCE) {
-            return new Admission.Refused(
-                    Admission.Refused.MEMPOOL_FULL,
-                    accusations + " transactions with evidence are pending: the mempool is full; retry later");
-        }
-        if (!makeRoom(from, transaction.size())) {
-            return new Admission.Refused(
-                    Admission.Refused.MEMPOOL_FULL,
-                    entries.size() + " transactions of " + bytes
-                            + " bytes are pending: the mempool is full; retry later");
+        Entry entry = new Entry(verified, share, viewNumber, hasEvidence.test(transaction), from, sequence++);
+        Optional<Admission.Refused> refused =
+                entry.isInLane() ? makeRoomInLane(entry) : overQuota(entry).or(() -> makeRoom(entry));
+        if (refused.isPresent()) {
+            return refused.get();
         }
         entries.put(transaction.id(), entry);
-        from.ifPresent(peer -> peers.putIfAbsent(peer, new Source()));
-        source(from).put(entry);
-        accusations += entry.accusation() ? 1 : 0;
-        bySender.put(transaction.sender(), usage);
+        if (entry.isOfMember()) {
+            sourcesOfMembers(entry).putIfAbsent(share.member(), new Source());
+        } else {
+            from.ifPresent(peer -> peers.putIfAbsent(peer, new Source()));
+        }
+        source(entry).put(entry);
+        if (!entry.isInLane()) {
+            used = used.plus(entry);
+            bySender.put(transaction.sender(), usageWith(entry));
+        }
         byExpiry.put(Deadline.of(transaction), transaction.id());
         bytes += transaction.size();
         return new Admission.Added();
     }
 
-    /** The source of a peer, or of the clients; a new empty one for an unknown peer. */
-    private Source source(Optional<PeerId> from) {
-        return from.map(peer -> peers.getOrDefault(peer, new Source())).orElse(clients);
+    private Usage usageWith(Entry entry) {
+        return bySender.getOrDefault(entry.transaction().sender(), Usage.NONE).plus(entry);
     }
 
-    /**
-     * Evicts the newest transactions of peers with a larger share, until {@code size} bytes fit; false if they do not.
-     */
-    private boolean makeRoom(Optional<PeerId> from, int size) {
-        Source own = source(from);
-        while (entries.size() >= config.transactions() || bytes + size > config.bytes()) {
-            boolean byBytes = bytes + size > config.bytes();
-            ToLongFunction<Source> share = source -> byBytes ? source.bytes : source.entries.size();
-            Source largest = Stream.concat(Stream.of(departed), peers.values().stream())
-                    .max(Comparator.comparingLong(share))
-                    .orElse(departed);
-            // At equal shares a client has priority over a peer: it may know no other node.
-            long margin = from.isEmpty() ? 0 : byBytes ? size : 1;
-            if (share.applyAsLong(largest) <= share.applyAsLong(own) + margin) {
-                return false;
-            }
-            remove(largest.entries.lastEntry().getValue().transaction().id());
+    private Optional<Admission.Refused> overQuota(Entry entry) {
+        Usage usage = usageWith(entry);
+        if (usage.count() > config.senderTransactions() || usage.bytes() > config.senderBytes()) {
+            return refused(
+                    Admission.Refused.SENDER_SHARE,
+                    "with this one the sender would have " + usage.count() + " transactions of " + usage.bytes()
+                            + " bytes pending, its quota is " + config.senderTransactions() + " of "
+                            + config.senderBytes());
         }
-        return true;
+        if (usage.accusations() > MAX_EVIDENCE_PER_SENDER) {
+            return refused(
+                    Admission.Refused.SENDER_SHARE,
+                    "the sender has " + MAX_EVIDENCE_PER_SENDER
+                            + " transactions with evidence pending, which is its quota");
+        }
+        if (entry.accusation() && used.accusations() >= MAX_EVIDENCE) {
+            return refused(
+                    Admission.Refused.MEMPOOL_FULL,
+                    used.accusations() + " transactions with evidence are pending: the mempool is full");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Admission.Refused> refused(String code, String reason) {
+        return Optional.of(new Admission.Refused(code, reason + "; retry later"));
+    }
+
+    private NavigableMap<String, Source> sourcesOfMembers(Entry entry) {
+        return entry.isInLane() ? lanes : members;
+    }
+
+    /** The source of an entry; a new empty one if nothing of it is pending. */
+    private Source source(Entry entry) {
+        return entry.isOfMember()
+                ? sourcesOfMembers(entry).getOrDefault(entry.share().member(), new Source())
+                : entry.from()
+                        .map(peer -> peers.getOrDefault(peer, new Source()))
+                        .orElse(clients);
+    }
+
+    /** Evicts transactions of larger sources, or else of the member's larger keys, until the entry fits. */
+    private Optional<Admission.Refused> makeRoom(Entry entry) {
+        Source own = source(entry);
+        int size = entry.transaction().size();
+        while (used.count() >= config.transactions() || used.bytes() + size > config.bytes()) {
+            Measure measure = used.bytes() + size > config.bytes() ? Measure.BYTES : Measure.COUNT;
+            // At equal shares a client has priority over a peer: it may know no other node.
+            long margin = entry.from().isEmpty() && !entry.isOfMember() ? 0 : measure.of(1, size);
+            Optional<Entry> evicted = Stream.of(List.of(departed), peers.values(), members.values())
+                    .flatMap(Collection::stream)
+                    .max(Comparator.comparingLong(source -> source.size(measure)))
+                    .filter(largest -> largest.size(measure) > own.size(measure) + margin)
+                    .flatMap(largest -> largest.toEvict(measure))
+                    .or(() -> own.toEvictFor(entry, measure));
+            if (evicted.isEmpty()) {
+                return refused(
+                        Admission.Refused.MEMPOOL_FULL,
+                        entries.size() + " transactions of " + bytes + " bytes are pending: the mempool is full");
+            }
+            remove(evicted.get().transaction().id());
+        }
+        return Optional.empty();
+    }
+
+    /** A stolen key must not keep its own revocation out of the lane. */
+    private Optional<Admission.Refused> makeRoomInLane(Entry entry) {
+        Source lane = source(entry);
+        while (lane.count() >= LANE_TRANSACTIONS || lane.size(Measure.BYTES) >= LANE_BYTES) {
+            Optional<Entry> evicted =
+                    lane.toEvictFor(entry, lane.count() >= LANE_TRANSACTIONS ? Measure.COUNT : Measure.BYTES);
+            if (evicted.isEmpty()) {
+                return refused(
+                        Admission.Refused.SENDER_SHARE,
+                        "member " + entry.share().member() + " has " + lane.count()
+                                + " owner requests, revocations or evidence pending, and its lane is full");
+            }
+            remove(evicted.get().transaction().id());
+        }
+        return Optional.empty();
     }
 
     /**
-     * Called when a peer disconnects. Its transactions stay, but share one source with those of other disconnected
-     * peers.
+     * Called when a peer disconnects. Guests' transactions from it stay, but share one source with those of other
+     * disconnected peers.
      */
     public void disconnected(PeerId peer) {
-        Optional.ofNullable(peers.remove(peer))
-                .ifPresent(gone -> gone.entries.values().forEach(departed::put));
+        Optional.ofNullable(peers.remove(peer)).ifPresent(gone -> gone.addTo(departed));
     }
 
-    /** How many transactions would go into blocks before the next one of a client. */
-    public int aheadOfClient() {
-        int turns = clients.entries.size() + 1;
-        return clients.entries.size()
-                + Stream.concat(Stream.of(departed), peers.values().stream())
-                        .mapToInt(source -> Math.min(turns, source.entries.size()))
-                        .sum();
+    /** How many transactions each source has. */
+    public Backlog backlog() {
+        SortedMap<String, Backlog.Member> ofMembers = new TreeMap<>();
+        members.forEach((name, source) ->
+                ofMembers.put(name, new Backlog.Member(source.count(), source.keysWith(Backlog.BUSY))));
+        List<Integer> ofPeers = Stream.concat(Stream.of(departed), peers.values().stream())
+                .map(Source::count)
+                .toList();
+        return new Backlog(clients.count(), ofPeers, ofMembers);
+    }
+
+    /**
+     * Removes the transactions of members' keys that may no longer send them. To keep this cheap, each call takes the next
+     * {@link #KEYS_PER_CHECK} keys, and tests a key's later transactions only if its oldest is refused.
+     */
+    public void dropRefused(Predicate<Transaction> isRefused) {
+        List<Collection<Entry>> keys = Stream.concat(members.values().stream(), lanes.values().stream())
+                .flatMap(source -> source.queues().stream())
+                .toList();
+        int first = keysChecked < keys.size() ? keysChecked : 0;
+        keysChecked = first + KEYS_PER_CHECK;
+        remove(keys.stream()
+                .skip(first)
+                .limit(KEYS_PER_CHECK)
+                .filter(queue -> isRefused.test(queue.iterator().next().transaction()))
+                .flatMap(Collection::stream)
+                .map(Entry::transaction)
+                .filter(isRefused)
+                .map(Transaction::id)
+                .toList());
     }
 
     /** Whether a transaction is pending. */
@@ -245,93 +301,56 @@ public final class Mempool {
         }
         Transaction transaction = entry.transaction();
         long now = sequence++;
-        if (!source(entry.from()).remove(entry, now)) {
+        if (!source(entry).remove(entry, now)) {
             departed.remove(entry, now); // its peer has disconnected since
         }
         // A transaction may arrive after its peer has left. Then nothing else would remove the source.
-        entry.from()
-                .ifPresent(peer -> peers.computeIfPresent(peer, (same, left) -> left.entries.isEmpty() ? null : left));
+        entry.from().ifPresent(peer -> removeIfEmpty(peers, peer));
+        removeIfEmpty(sourcesOfMembers(entry), entry.share().member());
         byExpiry.remove(Deadline.of(transaction));
         bytes -= transaction.size();
-        accusations -= entry.accusation() ? 1 : 0;
-        bySender.computeIfPresent(
-                transaction.sender(), (sender, usage) -> usage.count() > 1 ? usage.minus(entry) : null);
+        if (!entry.isInLane()) {
+            used = used.minus(entry);
+            bySender.computeIfPresent(
+                    transaction.sender(), (sender, usage) -> usage.count() > 1 ? usage.minus(entry) : null);
+        }
+    }
+
+    private static <K> void removeIfEmpty(Map<K, Source> sources, K key) {
+        sources.computeIfPresent(key, (same, left) -> left.count() == 0 ? null : left);
     }
 
     /**
-     * All transactions except those to skip, in the order in which blocks take them. The next one is always the oldest
-     * of the source with the fewest operations so far; among equals, of the one that has waited longest for a turn.
-     * The stream must not be used after the mempool has changed.
+     * All transactions except those to skip, in the order in which blocks take them ({@link Turns}). The stream must not
+     * be used after the mempool has changed.
      */
     public Stream<Verified<Transaction>> inFairOrder(Predicate<Transaction> skip) {
-        PriorityQueue<Turn> turns = new PriorityQueue<>();
-        Stream.concat(Stream.of(clients, departed), peers.values().stream())
-                .filter(source -> !source.entries.isEmpty())
-                .forEach(source -> turns.add(new Turn(source)));
-        return Stream.generate(() -> next(turns))
-                .takeWhile(Optional::isPresent)
-                .flatMap(Optional::stream)
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(turns(), Spliterator.ORDERED), false)
                 .filter(entry -> !skip.test(entry.transaction()))
                 .map(Entry::verified);
     }
 
-    private static Optional<Entry> next(PriorityQueue<Turn> turns) {
-        return Optional.ofNullable(turns.poll()).map(turn -> {
-            Entry entry = turn.take();
-            if (turn.hasMore()) {
-                turns.add(turn);
-            }
-            return entry;
-        });
-    }
-
-    /** The position in one source while a block is filled. */
-    private static final class Turn implements Comparable<Turn> {
-        private final long servedAt;
-        private final Iterator<Entry> rest;
-        private Optional<Entry> next;
-        private long operations;
-
-        Turn(Source source) {
-            this.servedAt = source.servedAt;
-            this.rest = source.entries.values().iterator();
-            this.next = Optional.of(rest.next());
-        }
-
-        Entry take() {
-            Entry taken = next.orElseThrow();
-            operations += taken.transaction().operations().size();
-            next = rest.hasNext() ? Optional.of(rest.next()) : Optional.empty();
-            return taken;
-        }
-
-        boolean hasMore() {
-            return next.isPresent();
-        }
-
-        /**
-         * A few transactions may take all the work of a block. By age alone, a few sources with a backlog would begin
-         * every block, and no other would get a turn.
-         */
-        private long waitingSince() {
-            return Math.max(servedAt, next.orElseThrow().number());
-        }
-
-        @Override
-        public int compareTo(Turn other) {
-            int byOperations = Long.compare(operations, other.operations);
-            return byOperations != 0 ? byOperations : Long.compare(waitingSince(), other.waitingSince());
-        }
+    private Turns turns() {
+        Turns turns = new Turns();
+        Stream.of(List.of(clients, departed), peers.values(), members.values(), lanes.values())
+                .flatMap(Collection::stream)
+                .forEach(source -> source.addTo(turns));
+        return turns;
     }
 
     /**
-     * The oldest transactions that were added before the view {@code viewNumber}, up to the first that exceeds a limit.
+     * The transactions that were added before the view {@code viewNumber}, in turns, up to the first that exceeds a limit.
      * They are sent to leaders again.
      */
     public List<Verified<Transaction>> pendingSinceBefore(long viewNumber, int maxCount, int maxBytes) {
         List<Verified<Transaction>> chosen = new ArrayList<>();
+        // Nearly always even the oldest is recent.
+        if (entries.isEmpty() || entries.values().iterator().next().viewNumber() >= viewNumber) {
+            return chosen;
+        }
         long left = maxBytes;
-        for (Entry entry : entries.values()) {
+        for (Turns turns = turns(); turns.hasNext(); ) {
+            Entry entry = turns.next();
             if (entry.viewNumber() >= viewNumber) {
                 continue;
             }

@@ -1,10 +1,12 @@
 package io.quorate.protocol.mempool;
 
 import io.quorate.protocol.port.Application;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
+import java.util.Optional;
 
 /**
  * Decides which transactions are not worth a signature check. It is safe on any thread that may read the store.
@@ -15,6 +17,24 @@ public record TransactionFilter(Application application, BlockStore store) {
     /** Whether a transaction is in a finalized block. False if that block is pruned or unreadable. */
     public boolean isFinalized(TransactionId id) {
         return BlockStore.ifReadable(() -> store.locate(id)).isPresent();
+    }
+
+    /**
+     * Why the mempool would refuse a transaction whatever its signature, such as its expiry or its sender's lack of a
+     * right (members.md, Members and keys). Empty for one of another chain, which the verifier rejects as that.
+     *
+     * @param now this node's clock
+     */
+    public Optional<Refusal> refuse(Transaction transaction, BlockTime now) {
+        return store.head()
+                .map(head -> head.block().header())
+                .filter(head -> head.chain().equals(transaction.chain()))
+                .flatMap(head -> application.refuse(store.state(), BlockTime.max(head.time(), now), transaction));
+    }
+
+    /** Whether {@link #refuse} gives no reason. */
+    public boolean admits(Transaction transaction, BlockTime now) {
+        return refuse(transaction, now).isEmpty();
     }
 
     /**

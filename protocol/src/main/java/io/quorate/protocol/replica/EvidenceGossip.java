@@ -160,9 +160,13 @@ final class EvidenceGossip {
         }
         List<Evidence> due = pool.due(state.self(), state.epoch().set().size());
         BlockTime time = BlockTime.max(state.head().header().time(), now);
-        due.forEach(evidence ->
-                transactions.addOwn(transaction(replicaPorts.account().get(), evidence, time), state, now));
-        return !due.isEmpty();
+        // members.md, Members and keys: a node without a registered key only gossips evidence
+        List<Transaction> own = due.stream()
+                .map(evidence -> transaction(replicaPorts.account().get(), evidence, time))
+                .filter(transaction -> !transactions.isSenderRefused(transaction))
+                .toList();
+        own.forEach(transaction -> transactions.addOwn(transaction, state, now));
+        return !own.isEmpty();
     }
 
     private Transaction transaction(Signer account, Evidence evidence, BlockTime time) {

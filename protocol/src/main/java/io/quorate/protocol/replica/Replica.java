@@ -655,6 +655,7 @@ public final class Replica implements Ingress.Knowledge {
         standstill.onTick(state, effects.newest());
         catchUp.onTick(head().height(), set());
         pool.expire(time());
+        pool.dropRevoked();
         if (evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
@@ -769,7 +770,7 @@ public final class Replica implements Ingress.Knowledge {
                 new ArrayList<>(state.holdings(Status.MAX_VIEWS)),
                 pool.count(),
                 pool.bytes(),
-                pool.aheadOfClient(),
+                pool.backlog(),
                 evidenceGossip.pooled(),
                 state.waitingFor(),
                 keyGuard.state(),

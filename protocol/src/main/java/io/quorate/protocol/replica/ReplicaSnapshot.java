@@ -1,5 +1,6 @@
 package io.quorate.protocol.replica;
 
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * @param views what it holds of each view above that finalization, votes included, lowest first
  * @param pendingTransactions number of transactions in the mempool
  * @param pendingBytes size of these transactions, in bytes
- * @param aheadOfClient how many transactions would go into blocks before the next one of a client of this node
+ * @param backlog the pending transactions by source
  * @param evidence evidence that is not on chain yet, oldest first
  * @param waitingFor what the current view waits for
  * @param signing whether the replica signs votes, and if not, why
@@ -48,7 +49,7 @@ public record ReplicaSnapshot(
         List<ViewHoldings> views,
         int pendingTransactions,
         long pendingBytes,
-        int aheadOfClient,
+        Backlog backlog,
         List<Evidence> evidence,
         Waiting waitingFor,
         SigningState signing,

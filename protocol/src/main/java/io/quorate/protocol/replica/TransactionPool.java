@@ -5,10 +5,12 @@ import io.quorate.protocol.consensus.ConsensusState;
 import io.quorate.protocol.gossip.Peers;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.mempool.Admission;
+import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.mempool.Mempool;
 import io.quorate.protocol.mempool.MempoolConfig;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Application.Refusal;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockTime;
@@ -99,7 +101,8 @@ final class TransactionPool {
         if (refusal.isPresent()) {
             return refusal;
         }
-        Admission admission = mempool.add(verified, from, viewsEntered);
+        Share share = replicaPorts.application().share(replicaPorts.store().state(), transaction);
+        Admission admission = mempool.add(verified, share, from, viewsEntered);
         if (admission instanceof Admission.Refused refused) {
             return Optional.of(new Refusal(refused.code(), refused.message()));
         }
@@ -327,9 +330,24 @@ final class TransactionPool {
         mempool.disconnected(peer);
     }
 
-    /** How many transactions would go into blocks before the next one of a client. */
-    int aheadOfClient() {
-        return mempool.aheadOfClient();
+    /**
+     * Removes the transactions of keys that were revoked since. No leader would propose them, but they would be forwarded
+     * and start the timers of each view until they expire.
+     */
+    void dropRevoked() {
+        mempool.dropRefused(this::isSenderRefused);
+    }
+
+    /** Whether the sender has no right to send this transaction, as of the last final block. */
+    boolean isSenderRefused(Transaction transaction) {
+        return replicaPorts
+                .application()
+                .refuseSender(replicaPorts.store().state(), transaction)
+                .isPresent();
+    }
+
+    Backlog backlog() {
+        return mempool.backlog();
     }
 
     int count() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.Samples;
 import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.port.Application.Share;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Transaction;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The mempool with guests' transactions. */
 class MempoolTest {
+    private static final Share GUEST = new Share("", false);
+
     /** No transaction in these tests carries evidence. */
     private static boolean accuses(Transaction transaction) {
         return false;
@@ -48,7 +52,7 @@ class MempoolTest {
     void aKnownTransactionKeepsItsPosition() {
         Mempool mempool = mempool(10, 10);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(mempool.add(Verified.trusted(given.get(0)), Optional.empty(), 9))
+        assertThat(mempool.add(Verified.trusted(given.get(0)), GUEST, Optional.empty(), 9))
                 .isEqualTo(new Admission.Known());
         assertThat(all(mempool)).isEqualTo(given);
         assertThat(mempool.contains(given.get(1).id())).isTrue();
@@ -58,7 +62,7 @@ class MempoolTest {
 
     private Transaction add(Mempool mempool, Optional<PeerId> from) {
         Transaction transaction = samples.transaction();
-        assertThat(mempool.add(Verified.trusted(transaction), from, 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(transaction), GUEST, from, 0)).isEqualTo(new Admission.Added());
         return transaction;
     }
 
@@ -75,7 +79,7 @@ class MempoolTest {
         add(mempool, eve);
         add(mempool, eve);
         add(mempool, eve);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), eve, 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, eve, 0)))
                 .isEqualTo("MEMPOOL_FULL");
 
         Transaction client = add(mempool, Optional.empty());
@@ -86,7 +90,7 @@ class MempoolTest {
                 .hasSize(4);
         Transaction second = add(mempool, Optional.empty());
         assertThat(all(mempool)).containsExactly(first, client, other, second);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), eve, 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, eve, 0)))
                 .as("clients' transactions are not dropped")
                 .isEqualTo("MEMPOOL_FULL");
     }
@@ -98,19 +102,19 @@ class MempoolTest {
         for (int i = 0; i < 50; i++) {
             add(mempool, Optional.of(eve));
         }
-        assertThat(mempool.aheadOfClient()).isEqualTo(1);
+        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isEqualTo(1);
         add(mempool, Optional.empty());
-        assertThat(mempool.aheadOfClient()).isEqualTo(3);
+        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isEqualTo(3);
 
         mempool.disconnected(eve);
         for (int i = 0; i < 10; i++) {
             add(mempool, Optional.of(eve));
         }
-        assertThat(mempool.aheadOfClient())
+        assertThat(mempool.backlog().aheadOf(GUEST, anna))
                 .as("eve counts twice: before and after reconnecting")
                 .isEqualTo(5);
         assertThat(mempool.dropExpired(new BlockTime(Long.MAX_VALUE))).hasSize(61);
-        assertThat(mempool.aheadOfClient()).isZero();
+        assertThat(mempool.backlog().aheadOf(GUEST, anna)).isZero();
     }
 
     @Test
@@ -126,12 +130,12 @@ class MempoolTest {
     void aFullMempoolRefusesNewTransactions() {
         Mempool mempool = mempool(3, 3);
         List<Transaction> given = addAll(mempool, 3);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction()), GUEST, Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
         assertThat(all(mempool)).isEqualTo(given);
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction()), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction()), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -144,26 +148,30 @@ class MempoolTest {
         List<Transaction> given = new ArrayList<>();
         for (int i = 0; i < Mempool.MAX_EVIDENCE_PER_SENDER; i++) {
             given.add(accusation(accuser, i));
-            assertThat(mempool.add(Verified.trusted(given.get(i)), Optional.empty(), 0))
+            assertThat(mempool.add(Verified.trusted(given.get(i)), GUEST, Optional.empty(), 0))
                     .isEqualTo(new Admission.Added());
         }
         Transaction more = accusation(accuser, 1_000);
-        assertThat(code(mempool.add(Verified.trusted(more), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(more), GUEST, Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
 
         while (mempool.count() < Mempool.MAX_EVIDENCE) {
             assertThat(mempool.add(
-                            Verified.trusted(accusation(samples.transaction().sender(), 0)), Optional.empty(), 0))
+                            Verified.trusted(accusation(samples.transaction().sender(), 0)),
+                            GUEST,
+                            Optional.empty(),
+                            0))
                     .isEqualTo(new Admission.Added());
         }
         Transaction another = accusation(samples.transaction().sender(), 0);
-        assertThat(code(mempool.add(Verified.trusted(another), Optional.empty(), 0)))
+        assertThat(code(mempool.add(Verified.trusted(another), GUEST, Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
-        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(ordinary(accuser)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(given.get(0).id()));
-        assertThat(mempool.add(Verified.trusted(more), Optional.empty(), 0)).isEqualTo(new Admission.Added());
+        assertThat(mempool.add(Verified.trusted(more), GUEST, Optional.empty(), 0))
+                .isEqualTo(new Admission.Added());
     }
 
     private Transaction accusation(PublicKey sender, int salt) {
@@ -184,13 +192,14 @@ class MempoolTest {
     void bytesAreLimitedToo() {
         Mempool mempool = new Mempool(new MempoolConfig(1_000, Transaction.MAX_BYTES, 1_000), MempoolTest::accuses);
         int admitted = 0;
-        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), GUEST, Optional.empty(), 0)
                 instanceof Admission.Added) {
             admitted++;
         }
         assertThat(admitted).isBetween(3, 13);
         assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), Optional.empty(), 0)))
+        assertThat(code(mempool.add(
+                        Verified.trusted(samples.transaction(bela, 1, 60_000 / 3)), GUEST, Optional.empty(), 0)))
                 .isEqualTo("MEMPOOL_FULL");
     }
 
@@ -198,15 +207,15 @@ class MempoolTest {
     void aSenderIsLimitedToItsShareOfTransactions() {
         Mempool mempool = mempool(10, 2);
         Transaction first = samples.transaction(anna, 1, 1);
-        mempool.add(Verified.trusted(first), Optional.empty(), 0);
-        mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0)))
+        mempool.add(Verified.trusted(first), GUEST, Optional.empty(), 0);
+        mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0);
+        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
-        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 1)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
 
         mempool.remove(List.of(first.id()));
-        assertThat(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(anna, 1, 1)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -218,14 +227,15 @@ class MempoolTest {
                 .isEqualTo(Transaction.MAX_BYTES);
 
         Mempool mempool = new Mempool(new MempoolConfig(100, 4L * Transaction.MAX_BYTES, 25), MempoolTest::accuses);
-        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), Optional.empty(), 0)
+        while (mempool.add(Verified.trusted(samples.transaction(anna, 1, 5_000)), GUEST, Optional.empty(), 0)
                 instanceof Admission.Added) {
             assertThat(mempool.bytes()).isLessThanOrEqualTo(Transaction.MAX_BYTES);
         }
         assertThat(mempool.count()).isLessThan(25);
-        assertThat(code(mempool.add(Verified.trusted(samples.transaction(anna, 1, 20_000)), Optional.empty(), 0)))
+        assertThat(code(mempool.add(
+                        Verified.trusted(samples.transaction(anna, 1, 20_000)), GUEST, Optional.empty(), 0)))
                 .isEqualTo("SENDER_SHARE");
-        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), Optional.empty(), 0))
+        assertThat(mempool.add(Verified.trusted(samples.transaction(bela, 1, 20_000)), GUEST, Optional.empty(), 0))
                 .isEqualTo(new Admission.Added());
     }
 
@@ -234,8 +244,8 @@ class MempoolTest {
         Mempool mempool = mempool(10, 10);
         Transaction late = samples.transaction(anna, 200, 1);
         Transaction soon = samples.transaction(anna, 100, 1);
-        mempool.add(Verified.trusted(late), Optional.empty(), 0);
-        mempool.add(Verified.trusted(soon), Optional.empty(), 0);
+        mempool.add(Verified.trusted(late), GUEST, Optional.empty(), 0);
+        mempool.add(Verified.trusted(soon), GUEST, Optional.empty(), 0);
         assertThat(mempool.dropExpired(new BlockTime(100))).isEmpty();
         assertThat(mempool.dropExpired(new BlockTime(101))).containsExactly(soon.id());
         assertThat(all(mempool)).containsExactly(late);
@@ -272,9 +282,9 @@ class MempoolTest {
         Transaction inSeven = samples.transaction();
         Transaction inEight = samples.transaction();
         Transaction inNine = samples.transaction();
-        mempool.add(Verified.trusted(inSeven), Optional.empty(), 7);
-        mempool.add(Verified.trusted(inEight), Optional.empty(), 8);
-        mempool.add(Verified.trusted(inNine), Optional.empty(), 9);
+        mempool.add(Verified.trusted(inSeven), GUEST, Optional.empty(), 7);
+        mempool.add(Verified.trusted(inEight), GUEST, Optional.empty(), 8);
+        mempool.add(Verified.trusted(inNine), GUEST, Optional.empty(), 9);
         assertThat(values(mempool.pendingSinceBefore(9, 10, 1 << 20))).containsExactly(inSeven, inEight);
         assertThat(values(mempool.pendingSinceBefore(9, 1, 1 << 20))).containsExactly(inSeven);
         assertThat(mempool.pendingSinceBefore(7, 10, 1 << 20)).isEmpty();
@@ -321,7 +331,7 @@ class MempoolTest {
                                 step + random.nextInt(100),
                                 random.nextInt(6_000));
                 ever.add(transaction);
-                assertThat(code(mempool.add(Verified.trusted(transaction), Optional.empty(), step)))
+                assertThat(code(mempool.add(Verified.trusted(transaction), GUEST, Optional.empty(), step)))
                         .as(context)
                         .isEqualTo(model.add(transaction, step));
             } else if (choice < 8 && !ever.isEmpty()) {
@@ -426,7 +436,7 @@ class MempoolTest {
         List<Transaction> given =
                 Stream.generate(samples::transaction).limit(count).toList();
         for (Transaction transaction : given) {
-            assertThat(mempool.add(Verified.trusted(transaction), Optional.empty(), 0))
+            assertThat(mempool.add(Verified.trusted(transaction), GUEST, Optional.empty(), 0))
                     .isEqualTo(new Admission.Added());
         }
         return given;
@@ -454,10 +464,10 @@ class MempoolTest {
         Mempool mempool = mempool(1_000, 1_000);
         for (int i = 0; i < 400; i++) {
             Transaction costly = of(anna, i, List.of(new byte[20]));
-            mempool.add(Verified.trusted(costly), Optional.of(new PeerId("12D3eve" + i % 8)), 0);
+            mempool.add(Verified.trusted(costly), GUEST, Optional.of(new PeerId("12D3eve" + i % 8)), 0);
         }
         Transaction honest = of(bela, 0, List.of(new byte[bytes]));
-        mempool.add(Verified.trusted(honest), Optional.empty(), 0);
+        mempool.add(Verified.trusted(honest), GUEST, Optional.empty(), 0);
 
         int blocks = 0;
         while (mempool.contains(honest.id())) {

@@ -9,12 +9,14 @@ import io.quorate.protocol.memory.MemoryBlockStore;
 import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemorySigningJournal;
 import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.mempool.TransactionFilter;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.port.VotingKeys;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
@@ -66,6 +68,7 @@ final class Solo implements Network {
     final List<ValidatorIndex> lateVoters = new ArrayList<>();
 
     Application application = new LogApplication();
+    Access access = Access.OPEN;
     boolean hasKey = true;
     boolean listens;
     /**
@@ -121,7 +124,8 @@ final class Solo implements Network {
                 new ReplicaConfig(chain.genesis, mempool).withDoppelgangerCheck(listens), replicaPorts, verifier);
         created.start(clock);
         replica = Optional.of(created);
-        ingress = Optional.of(new Ingress(verifier, TestChain.signer(self).publicKey()::equals, created));
+        ingress = Optional.of(new Ingress(verifier, TestChain.signer(self).publicKey()::equals, created)
+                .checking(access, new TransactionFilter(application, store)::admits));
         for (int i = 0; i < chain.set.size(); i++) {
             if (i != self) {
                 int peer = i;

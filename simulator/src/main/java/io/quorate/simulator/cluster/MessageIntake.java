@@ -1,5 +1,6 @@
 package io.quorate.simulator.cluster;
 
+import io.quorate.protocol.consensus.GuardedApplication;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
@@ -61,7 +62,9 @@ final class MessageIntake {
     /** The node's replica has started. */
     void open(Replica started) {
         verification.clear();
-        ingress = Optional.of(new Ingress(world.verifier(), node.key()::equals, started));
+        TransactionFilter filter = new TransactionFilter(new GuardedApplication(world.application()), node.history());
+        ingress = Optional.of(new Ingress(world.verifier(), node.key()::equals, started)
+                .checking(world.genesis().access(), filter::admits));
     }
 
     /** A message arrives. */

@@ -65,6 +65,16 @@ public class SharedGenesis implements Application {
     }
 
     @Override
+    public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+        return application.refuseSender(state, transaction);
+    }
+
+    @Override
+    public Share share(ReadableState state, Transaction transaction) {
+        return application.share(state, transaction);
+    }
+
+    @Override
     public byte[] accusation(Evidence evidence) {
         return application.accusation(evidence);
     }

@@ -12,7 +12,7 @@ import java.util.Set;
  * The nodes of the members, as of one final block.
  *
  * @param nodeKeys the member of each active node key
- * @param revoked the node keys that were revoked, or whose member has left or was expelled
+ * @param revoked node keys that were revoked, or whose member was expelled; at least those of the peers that the operator named
  * @param consensusKeys the member of each key in the previous, current or next validator set
  * @param addresses the addresses that members have put on chain, each with a peer id
  */

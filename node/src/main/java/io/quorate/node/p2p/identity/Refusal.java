@@ -40,7 +40,7 @@ public record Refusal(Cause cause, Duration ban, Optional<PeerFault> fault, Stri
         EVICTED("evicted to free a slot for a peer from another address"),
         NOT_A_MEMBER("the node key belongs to no member, and only members' nodes are accepted: prove the key with"
                 + " quorate member prove-key --role node, and have an owner run quorate member add-key"),
-        KEY_REVOKED("the node key is revoked, or its member has left or was expelled: a member's owner can admit a"
+        KEY_REVOKED("the node key is revoked, or its member was expelled: a member's owner can admit a"
                 + " new node key with quorate member add-key");
 
         private final String message;

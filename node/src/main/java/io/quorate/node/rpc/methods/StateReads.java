@@ -3,6 +3,7 @@ package io.quorate.node.rpc.methods;
 import io.quorate.api.json.Json;
 import io.quorate.api.rpc.AsOf;
 import io.quorate.api.rpc.ErrorCode;
+import io.quorate.chain.ChainFailures;
 import io.quorate.node.health.Progress;
 import io.quorate.node.http.SlotPool;
 import io.quorate.node.rpc.Caller;
@@ -13,6 +14,7 @@ import io.quorate.node.rpc.ThrottledCalls;
 import io.quorate.node.rpc.Workers;
 import io.quorate.node.rpc.methods.TransactionSubmitter.Completion;
 import io.quorate.node.runtime.NodeService;
+import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.StateSnapshot;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.Height;
@@ -33,6 +35,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class StateReads {
     /** In these states a node expects newer blocks soon, so a read waits for them. */
     private static final Set<Progress> ADVANCING = EnumSet.of(Progress.STARTING, Progress.CATCHING_UP, Progress.BEHIND);
+
+    private static final Set<String> NO_MEMBER_KEY =
+            Set.of(ChainFailures.UNKNOWN_SENDER.code(), ChainFailures.KEY_REVOKED.code());
 
     private final NodeService node;
     private final TransactionSubmitter submitter;
@@ -140,8 +145,7 @@ public final class StateReads {
                 if (completion instanceof Completion.Final) {
                     takeSnapshot();
                 } else if (completion instanceof Completion.Refused refused) {
-                    fail(stale("the empty transaction of the linearizable read was refused ("
-                            + refused.refusal().code() + ")"));
+                    fail(barrierRefused(refused.refusal()));
                 } else {
                     fail(completion instanceof Completion.TimedOut ? timedOut : overloaded());
                 }
@@ -243,6 +247,16 @@ public final class StateReads {
                 "this node is stale: its newest final block, " + head.height() + ", is from "
                         + Instant.ofEpochMilli(head.time().millis())
                         + "; try another node, or read with consistency \"stale\"");
+    }
+
+    private static RpcError barrierRefused(Refusal refusal) {
+        if (NO_MEMBER_KEY.contains(refusal.code())) {
+            return RpcError.of(
+                    ErrorCode.STALE,
+                    "this node serves no linearizable reads, as its node key is not an active key of a member ("
+                            + refusal.code() + "): use a member's node, or add the key with quorate member add-key");
+        }
+        return stale("the empty transaction of the linearizable read was refused (" + refusal.code() + ")");
     }
 
     static RpcError stale(String reason) {

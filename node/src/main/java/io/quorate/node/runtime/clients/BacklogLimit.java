@@ -41,7 +41,7 @@ public final class BacklogLimit implements Observer {
      * Starts with the mempool's capacity as the limit.
      *
      * @param capacity how many transactions the mempool holds
-     * @param pending returns the number of pending transactions
+     * @param pending returns the most transactions that would come before a new one
      * @param nanos a monotonic clock
      */
     public BacklogLimit(int capacity, IntSupplier pending, LongSupplier nanos) {
@@ -51,9 +51,13 @@ public final class BacklogLimit implements Observer {
         this.limit = capacity;
     }
 
-    /** Whether the limit is reached, so that another transaction would wait too long. */
-    public boolean isFull() {
-        return pending.getAsInt() >= limit;
+    /**
+     * Whether a new transaction would wait too long. One member's backlog does not keep another's transactions out.
+     *
+     * @param ahead how many transactions would come before it; asked only if any sender would wait too long
+     */
+    public boolean isFull(IntSupplier ahead) {
+        return pending.getAsInt() >= limit && ahead.getAsInt() >= limit;
     }
 
     @Override

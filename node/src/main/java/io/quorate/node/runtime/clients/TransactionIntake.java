@@ -17,13 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Accepts clients' transactions: verifies them, passes them to the replica and returns the results. While the backlog
- * is full it refuses them without verification, which would take processing time from consensus.
+ * is full it refuses them without verification, which would take processing time from consensus. It also
+ * checks the expiry and the sender's right before the signature.
  */
 public final class TransactionIntake implements Observer {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionIntake.class);
@@ -44,7 +46,8 @@ public final class TransactionIntake implements Observer {
     private final Verifier verifier;
     private final Inbox inbox;
     private final Executor executor;
-    private final BooleanSupplier full;
+    private final Predicate<Transaction> full;
+    private final Function<Transaction, Optional<Refusal>> refusals;
     private final BooleanSupplier leftBehind;
     private final Predicate<TransactionId> done;
     private final ConcurrentHashMap<TransactionId, Waiting> waiting = new ConcurrentHashMap<>();
@@ -67,7 +70,8 @@ public final class TransactionIntake implements Observer {
     /**
      * Creates the intake.
      *
-     * @param full whether the backlog is full
+     * @param full whether the backlog is full for a transaction
+     * @param refusals why a transaction is refused whatever its signature
      * @param leftBehind whether the node cannot catch up with its peers
      * @param done whether a transaction is already final
      */
@@ -75,13 +79,15 @@ public final class TransactionIntake implements Observer {
             Verifier verifier,
             Inbox inbox,
             Executor executor,
-            BooleanSupplier full,
+            Predicate<Transaction> full,
+            Function<Transaction, Optional<Refusal>> refusals,
             BooleanSupplier leftBehind,
             Predicate<TransactionId> done) {
         this.verifier = verifier;
         this.inbox = inbox;
         this.executor = executor;
         this.full = full;
+        this.refusals = refusals;
         this.leftBehind = leftBehind;
         this.done = done;
     }
@@ -92,30 +98,33 @@ public final class TransactionIntake implements Observer {
      */
     public List<CompletableFuture<Optional<Refusal>>> submit(List<Transaction> transactions) {
         // Read the store before adding entries, so that a failed read leaves none behind.
-        List<Boolean> finalized = transactions.stream()
-                .map(transaction -> done.test(transaction.id()))
-                .toList();
+        List<Optional<CompletableFuture<Optional<Refusal>>>> early =
+                transactions.stream().map(this::answerUnverified).toList();
         Group fresh = new Group();
         List<CompletableFuture<Optional<Refusal>>> answers = new ArrayList<>();
         for (int i = 0; i < transactions.size(); i++) {
-            answers.add(
-                    finalized.get(i)
-                            ? CompletableFuture.completedFuture(Optional.empty())
-                            : admit(transactions.get(i), fresh));
+            Transaction transaction = transactions.get(i);
+            answers.add(early.get(i).orElseGet(() -> admit(transaction, fresh)));
         }
         check(fresh.transactions);
         return answers;
     }
 
+    /** The answer to a transaction that is not worth a signature check; empty if it is. */
+    private Optional<CompletableFuture<Optional<Refusal>>> answerUnverified(Transaction transaction) {
+        Optional<Refusal> refusal = leftBehind.getAsBoolean()
+                ? Optional.of(LEFT_BEHIND)
+                : refusals.apply(transaction).or(() -> Optional.of(FULL).filter(any -> full.test(transaction)));
+        // Last, so that a transaction which has just become final is not refused for that.
+        if (done.test(transaction.id())) {
+            return Optional.of(CompletableFuture.completedFuture(Optional.empty()));
+        }
+        return refusal.map(why -> CompletableFuture.completedFuture(refusal));
+    }
+
     private CompletableFuture<Optional<Refusal>> admit(Transaction transaction, Group fresh) {
         if (waiting.size() >= MAX_WAITING) {
             return CompletableFuture.completedFuture(Optional.of(OVERLOADED));
-        }
-        if (leftBehind.getAsBoolean()) {
-            return CompletableFuture.completedFuture(Optional.of(LEFT_BEHIND));
-        }
-        if (full.getAsBoolean()) {
-            return CompletableFuture.completedFuture(Optional.of(FULL));
         }
         CompletableFuture<Optional<Refusal>> result = new CompletableFuture<>();
         Waiting other = waiting.putIfAbsent(transaction.id(), new Waiting(result, fresh));

@@ -237,7 +237,8 @@ public final class VerifierPool implements Observer, AutoCloseable {
         if (message instanceof Message.CertificateMessage
                 || message instanceof Message.BlockResponse
                 || message instanceof Message.EvidenceMessage
-                || message instanceof Message.HistoryResponse) {
+                || message instanceof Message.HistoryResponse
+                || ingress.readsState(message)) {
             return false;
         }
         if (message.signatureCount() == 0) {

@@ -37,7 +37,7 @@ class BacklogTest {
 
     private boolean isFullWith(int waiting) {
         pending.set(waiting);
-        return backlog.isFull();
+        return backlog.isFull(() -> waiting);
     }
 
     @Test
@@ -54,6 +54,12 @@ class BacklogTest {
 
         assertThat(isFullWith(2_900)).isFalse();
         assertThat(isFullWith(3_000)).isTrue();
+    }
+
+    @Test
+    void aSenderWithFewTransactionsAheadIsNotLimitedByAnothersBacklog() {
+        blocks(30, 1, 5_000);
+        assertThat(backlog.isFull(() -> 2)).isFalse();
     }
 
     @Test

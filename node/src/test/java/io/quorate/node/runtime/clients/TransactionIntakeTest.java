@@ -41,10 +41,12 @@ class TransactionIntakeTest {
     private final Inbox inbox = new Inbox();
     private boolean full;
     private boolean leftBehind;
+    private Optional<Refusal> refusal = Optional.empty();
 
     private TransactionIntake intake(Transaction... done) {
         Set<TransactionId> ids = Stream.of(done).map(Transaction::id).collect(Collectors.toSet());
-        return new TransactionIntake(verifier, inbox, Runnable::run, () -> full, () -> leftBehind, ids::contains);
+        return new TransactionIntake(
+                verifier, inbox, Runnable::run, any -> full, any -> refusal, () -> leftBehind, ids::contains);
     }
 
     private static Transaction transaction() {
@@ -73,6 +75,19 @@ class TransactionIntakeTest {
     }
 
     @Test
+    void theSendersRightIsCheckedBeforeTheSignature() {
+        refusal = Optional.of(new Refusal("UNKNOWN_SENDER", "no member's key"));
+        Transaction forged = draft(3).signed(Signature.of(new byte[64]));
+
+        List<CompletableFuture<Optional<Refusal>>> answers =
+                intake(transaction()).submit(List.of(forged, transaction()));
+
+        assertThat(answers.get(0)).isCompletedWithValue(refusal);
+        assertThat(answers.get(1)).as("final before its key was revoked").isCompletedWithValue(Optional.empty());
+        assertThat(inbox.isEmpty()).isTrue();
+    }
+
+    @Test
     void theReplicasResultIsReturned() throws Exception {
         TransactionIntake transactionIntake = intake();
         CompletableFuture<Optional<Refusal>> answer =
@@ -97,8 +112,8 @@ class TransactionIntakeTest {
         };
         Verifier failing = new Verifier(
                 CHAIN, new BlockLimits(1 << 20, 5_000), SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
-        TransactionIntake transactionIntake =
-                new TransactionIntake(failing, inbox, Runnable::run, () -> full, () -> false, id -> false);
+        TransactionIntake transactionIntake = new TransactionIntake(
+                failing, inbox, Runnable::run, any -> full, any -> refusal, () -> false, id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())
                 .map(Refusal::code)
                 .hasValue("UNCHECKED");

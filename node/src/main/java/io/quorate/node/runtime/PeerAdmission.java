@@ -1,0 +1,61 @@
+package io.quorate.node.runtime;
+
+import io.quorate.node.config.NodeConfig;
+import io.quorate.node.p2p.PeerNetwork;
+import io.quorate.node.p2p.admission.AdmissionPolicy;
+import io.quorate.node.p2p.admission.AdmissionPolicy.Mode;
+import io.quorate.node.p2p.admission.Roster;
+import io.quorate.protocol.ingress.EpochSets;
+import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.StateSnapshot;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.BlockHeader;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Keeps the network's admission policy up to date with the chain, so that no event loop reads the state. */
+final class PeerAdmission {
+    private final Mode mode;
+    private final PeerNetwork network;
+    private final BlockStore store;
+    private final Supplier<EpochSets> sets;
+    private final Predicate<BlockHeader> isOutdated;
+    private final RosterReader rosters = new RosterReader();
+
+    /** @param isOutdated whether a node that follows a live chain would have a later block than this one */
+    PeerAdmission(
+            NodeConfig config,
+            PeerNetwork network,
+            BlockStore store,
+            Supplier<EpochSets> sets,
+            Predicate<BlockHeader> isOutdated) {
+        this.mode = mode(config);
+        this.network = network;
+        this.store = store;
+        this.sets = sets;
+        this.isOutdated = isOutdated;
+    }
+
+    /** The policy of a node that has no state yet. */
+    static AdmissionPolicy atGenesis(NodeConfig config) {
+        return new AdmissionPolicy(mode(config), RosterReader.ofGenesis(config.genesis()), false);
+    }
+
+    private static Mode mode(NodeConfig config) {
+        if (config.network().peers() == NodeConfig.Peers.MEMBERS) {
+            return Mode.CLOSED;
+        }
+        return config.genesis().access() == Access.OPEN ? Mode.OPEN_CHAIN : Mode.OPEN_NODE;
+    }
+
+    /** Call before the network starts, and then about once a second. */
+    synchronized void refresh() {
+        // The head is read first, so that the roster is at least as recent as the block that makes it fresh.
+        boolean fresh = !isOutdated.test(store.head().orElseThrow().block().header());
+        Roster roster;
+        try (StateSnapshot state = store.snapshot()) {
+            roster = rosters.read(state, sets.get(), network.named());
+        }
+        network.admit(new AdmissionPolicy(mode, roster, fresh));
+    }
+}

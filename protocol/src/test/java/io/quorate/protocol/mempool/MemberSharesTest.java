@@ -1,0 +1,201 @@
+package io.quorate.protocol.mempool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.protocol.Samples;
+import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.port.Application.Share;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The mempool with members' transactions: consensus.md, Mempool. */
+class MemberSharesTest {
+    private static final int CAPACITY = 1_000;
+    private static final Share ACME = new Share("acme", false);
+    private static final Share EVIL = new Share("evil", false);
+    private static final Share ACME_LANE = new Share("acme", true);
+    private static final Share EVIL_LANE = new Share("evil", true);
+    private static final Optional<PeerId> CLIENT = Optional.empty();
+
+    private final Samples samples = new Samples(1);
+    private final Transaction like = samples.transaction();
+    private final PublicKey honest = key();
+    private final PublicKey stolen = key();
+    private final Mempool mempool = new Mempool(new MempoolConfig(CAPACITY, 4 << 20, CAPACITY), any -> false);
+    private int salt;
+
+    private PublicKey key() {
+        return PublicKey.of(samples.bytes(32));
+    }
+
+    private Transaction transaction(PublicKey sender, List<byte[]> operations) {
+        return new Transaction.Draft(like.chain(), sender, new Transaction.Salt(0, salt++), like.expiry(), operations)
+                .signed(like.signature());
+    }
+
+    private Transaction transaction(PublicKey sender) {
+        return transaction(sender, List.of(new byte[1]));
+    }
+
+    private boolean add(Transaction transaction, Share share, Optional<PeerId> from) {
+        return mempool.add(Verified.trusted(transaction), share, from, 0) instanceof Admission.Added;
+    }
+
+    private List<Transaction> add(int count, PublicKey sender, Share share) {
+        return Stream.generate(() -> transaction(sender))
+                .limit(count)
+                .filter(transaction -> add(transaction, share, CLIENT))
+                .toList();
+    }
+
+    private List<Transaction> inOrder() {
+        return mempool.inFairOrder(any -> false).map(Verified::value).toList();
+    }
+
+    /** A new key for each transaction, and a new peer for every second. */
+    private void floodWithManyKeys() {
+        for (int i = 0; i < 2 * CAPACITY; i++) {
+            add(transaction(key()), EVIL, i % 2 == 0 ? CLIENT : Optional.of(new PeerId("peer" + i)));
+        }
+        assertThat(mempool.count()).isEqualTo(CAPACITY);
+    }
+
+    @Test
+    void aMemberHasOneShareHoweverManyKeysAndPeersItUses() {
+        floodWithManyKeys();
+
+        List<Transaction> own = add(CAPACITY, honest, ACME);
+        floodWithManyKeys();
+
+        assertThat(own).hasSize(CAPACITY / 2);
+        assertThat(inOrder()).containsAll(own);
+        assertThat(inOrder().subList(0, 20)).containsAll(own.subList(0, 10));
+    }
+
+    @Test
+    void aRelayedTransactionCountsAgainstItsSendersShare() {
+        Optional<PeerId> sentry = Optional.of(new PeerId("sentry"));
+        for (int i = 0; i < CAPACITY; i++) {
+            add(transaction(stolen), EVIL, sentry);
+        }
+        Transaction own = transaction(honest);
+
+        assertThat(add(own, ACME, sentry)).isTrue();
+        mempool.disconnected(sentry.get());
+
+        assertThat(inOrder().subList(0, 2)).contains(own);
+        assertThat(mempool.pendingSinceBefore(1, 2, 1 << 20))
+                .as("it is also passed to leaders again")
+                .extracting(Verified::value)
+                .contains(own);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20_000})
+    void neitherEmptyNorLongTransactionsGainAShareOfABlock(int bytes) {
+        for (int i = 0; i < 100; i++) {
+            add(transaction(stolen, bytes == 0 ? List.of() : List.of(new byte[bytes])), EVIL, CLIENT);
+        }
+        List<Transaction> own = add(50, honest, ACME);
+
+        assertThat(inOrder().subList(0, bytes == 0 ? 100 : 51)).containsAll(own);
+    }
+
+    @Test
+    void aMemberThatFillsThePoolWithBytesIsEvictedForAnother() {
+        while (add(transaction(stolen, List.of(new byte[20_000])), EVIL, CLIENT)) {
+            assertThat(mempool.bytes()).isLessThanOrEqualTo(4 << 20);
+        }
+        add(transaction(key(), List.of(new byte[20_000])), EVIL, CLIENT);
+
+        assertThat(add(transaction(honest, List.of(new byte[60_000])), ACME, CLIENT))
+                .isTrue();
+        assertThat(mempool.bytes()).isLessThanOrEqualTo(4 << 20);
+    }
+
+    @Test
+    void theKeysOfAMemberTakeTurns() {
+        add(CAPACITY, stolen, ACME);
+
+        List<Transaction> own = add(3, honest, ACME);
+
+        assertThat(own).hasSize(3);
+        assertThat(inOrder().subList(0, 6)).containsAll(own);
+        assertThat(mempool.count()).isEqualTo(CAPACITY);
+    }
+
+    @Test
+    void turnsContinueAcrossBlocksThatHoldOneTransaction() {
+        add(100, key(), EVIL);
+        add(100, stolen, ACME);
+        Transaction own = add(1, honest, ACME).get(0);
+
+        for (int block = 0; block < 4; block++) {
+            mempool.remove(List.of(inOrder().get(0).id()));
+        }
+
+        assertThat(mempool.contains(own.id())).isFalse();
+    }
+
+    @Test
+    void eachMembersLaneIsBoundedAndOutsideTheOtherLimits() {
+        List<Transaction> ordinary = add(CAPACITY, honest, ACME);
+
+        assertThat(add(100, stolen, EVIL_LANE)).hasSize(Mempool.LANE_TRANSACTIONS);
+        Transaction revocation = add(1, honest, ACME_LANE).get(0);
+
+        assertThat(inOrder()).containsAll(ordinary);
+        assertThat(inOrder().subList(0, 3)).contains(revocation);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 60_000})
+    void aStolenKeyCannotKeepItsRevocationOutOfTheLane(int bytes) {
+        while (add(transaction(stolen, List.of(new byte[bytes])), ACME_LANE, CLIENT)) {
+            assertThat(mempool.bytes()).isLessThan(Mempool.LANE_BYTES + Transaction.MAX_BYTES);
+        }
+
+        Transaction revocation = transaction(honest);
+
+        assertThat(add(revocation, ACME_LANE, CLIENT)).isTrue();
+        assertThat(inOrder().subList(0, 2)).contains(revocation);
+    }
+
+    @Test
+    void aBacklogIsAheadOnlyOfTheKeyThatCausedIt() {
+        add(900, stolen, ACME);
+
+        Backlog backlog = mempool.backlog();
+
+        assertThat(backlog.aheadOf(ACME, stolen)).isEqualTo(900).isEqualTo(backlog.longest());
+        assertThat(backlog.aheadOf(ACME, honest)).isEqualTo(Backlog.BUSY);
+        assertThat(backlog.aheadOf(ACME_LANE, stolen)).isEqualTo(1);
+        assertThat(backlog.aheadOf(EVIL, key())).isEqualTo(1);
+    }
+
+    @Test
+    void aRevokedKeyIsFoundAmongManyWithinAFewChecks() {
+        for (int i = 0; i < 2 * Mempool.KEYS_PER_CHECK; i++) {
+            add(1, key(), ACME);
+        }
+        add(5, stolen, ACME);
+        add(5, stolen, ACME_LANE);
+
+        for (int check = 0; check < 3; check++) {
+            mempool.dropRefused(transaction -> transaction.sender().equals(stolen));
+        }
+
+        assertThat(mempool.count()).isEqualTo(2 * Mempool.KEYS_PER_CHECK);
+        mempool.dropExpired(new BlockTime(Long.MAX_VALUE));
+        assertThat(mempool.backlog().members()).isEmpty();
+        assertThat(mempool.bytes()).isZero();
+    }
+}

@@ -1,0 +1,191 @@
+package io.quorate.protocol.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.crypto.signature.Signature;
+import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.ingress.Input;
+import io.quorate.protocol.ingress.Verified;
+import io.quorate.protocol.mempool.MempoolConfig;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.Timer;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.Block;
+import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.PeerFault;
+import io.quorate.protocol.types.PeerId;
+import io.quorate.protocol.types.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A replica on a chain of members: members.md, Members and keys. */
+class SenderRightsTest {
+    private static final Signer ACME = TestChain.signer(70);
+    private static final Signer BOLT = TestChain.signer(71);
+    private static final Signer STRANGER = TestChain.signer(72);
+
+    private final TestChain chain = new TestChain(Duration.ofHours(1), 1, 1, 1, 1);
+    private final int leader = chain.leader(1);
+    private final int follower = (leader + 1) % 4;
+    private final Map<PublicKey, String> members =
+            new TreeMap<>(Map.of(ACME.publicKey(), "acme", BOLT.publicKey(), "bolt"));
+    private int salt;
+
+    private final class MembersOnly extends LogApplication {
+        @Override
+        public Optional<Refusal> refuseSender(ReadableState state, Transaction transaction) {
+            return members.containsKey(transaction.sender())
+                    ? Optional.empty()
+                    : Optional.of(new Refusal("UNKNOWN_SENDER", "no member's key"));
+        }
+
+        @Override
+        public Optional<Refusal> refuse(ReadableState parent, BlockTime time, Transaction transaction) {
+            return refuseSender(parent, transaction).or(() -> super.refuse(parent, time, transaction));
+        }
+
+        @Override
+        public Share share(ReadableState state, Transaction transaction) {
+            return new Share(members.get(transaction.sender()), isAccusation(transaction));
+        }
+    }
+
+    private Solo replica(int self) {
+        Solo solo = new Solo(chain, self);
+        solo.access = Access.MEMBERS;
+        solo.application = new MembersOnly();
+        return solo;
+    }
+
+    private Transaction.Draft draft(Signer sender) {
+        return new Transaction.Draft(
+                chain.genesis.chain(),
+                sender.publicKey(),
+                new Transaction.Salt(0, salt++),
+                new BlockTime(60_000),
+                List.of(new byte[1]));
+    }
+
+    private Transaction signedBy(Signer sender) {
+        Transaction.Draft draft = draft(sender);
+        return draft.signed(sender.sign(draft.signingBytes()));
+    }
+
+    private static Message gossip(Transaction... transactions) {
+        return new Message.TransactionsMessage(Optional.empty(), List.of(transactions));
+    }
+
+    private static void nullifyFirstView(Solo solo) {
+        solo.certify(
+                Solo.nullifies(1),
+                IntStream.range(0, 4).filter(i -> i != solo.self).toArray());
+    }
+
+    private static List<Transaction> proposed(Solo solo) {
+        return solo.sent(Message.ProposalMessage.class)
+                .get(0)
+                .proposal()
+                .block()
+                .transactions();
+    }
+
+    @Test
+    void anUnknownSenderCostsNoSignatureCheckNoPenaltyAndIsNotRelayed() {
+        Solo solo = replica(follower).start();
+        Transaction own = signedBy(ACME);
+        Transaction forged = draft(STRANGER).signed(Signature.of(new byte[64]));
+
+        solo.from(new PeerId("anybody"), gossip(signedBy(STRANGER), forged, own));
+
+        assertThat(solo.transactionScheme.checks).isEqualTo(1);
+        assertThat(solo.faults).isEmpty();
+        assertThat(solo.sent(Message.TransactionsMessage.class))
+                .flatExtracting(Message.TransactionsMessage::transactions)
+                .containsOnly(own);
+    }
+
+    @Test
+    void aForgeryInAMembersNameIsStillAFault() {
+        Solo solo = replica(follower).start();
+
+        solo.from(leader, gossip(draft(ACME).signed(Signature.of(new byte[64]))));
+
+        assertThat(solo.faults).containsExactly(PeerFault.INVALID_SIGNATURE);
+    }
+
+    @Test
+    void aBlockWithAnUnknownSenderIsInvalidButNoEvidence() {
+        Solo solo = replica(follower).start();
+        Block block = TestChain.holding(chain.block(chain.root, 1, 1_000), List.of(signedBy(STRANGER)), 1);
+
+        solo.propose(solo.name("bad", block), 1, 0);
+
+        assertThat(solo.takeTrace()).contains("invalid bad");
+        assertThat(solo.cast()).containsExactly(Solo.nullifies(1));
+        assertThat(solo.replica().snapshot().evidence()).isEmpty();
+        assertThat(solo.faults).isEmpty();
+    }
+
+    @Test
+    void aKeyThatIsRevokedWhileItsTransactionIsPendingIsNotProposedAndThenDropped() {
+        Solo solo = replica(chain.leader(2)).start();
+        Transaction own = signedBy(BOLT);
+        solo.from(leader, gossip(signedBy(ACME), own));
+
+        members.remove(ACME.publicKey());
+        nullifyFirstView(solo);
+
+        assertThat(proposed(solo)).containsExactly(own);
+        assertThat(solo.fire(Timer.Tick.class).replica().pending()).containsExactly(own);
+    }
+
+    @Test
+    void aMemberThatFillsTheMempoolThroughThisNodeKeepsNoOtherOutOfTheBlock() {
+        Solo solo = replica(chain.leader(2));
+        solo.mempool = new MempoolConfig(10, 1 << 20, 10);
+        solo.start();
+        for (int i = 0; i < 10; i++) {
+            solo.step(new Input.Submitted(List.of(Verified.trusted(signedBy(ACME)))));
+        }
+        Transaction other = signedBy(BOLT);
+
+        solo.from(leader, gossip(other));
+        nullifyFirstView(solo);
+
+        assertThat(proposed(solo).subList(0, 2)).contains(other);
+    }
+
+    @Test
+    void aNodeOnlyGossipsEvidenceUntilItsKeyIsRegistered() {
+        Solo solo = replica(follower);
+        solo.account = Optional.of(STRANGER);
+        solo.start();
+        Evidence evidence = Evidence.of(
+                        chain.vote(leader, Solo.nullifies(1)),
+                        chain.vote(leader, Solo.finalizes(1, 0, chain.block(chain.root, 1, 1_000))))
+                .orElseThrow();
+        solo.from(leader, new Message.EvidenceMessage(evidence));
+
+        tick(solo, 60);
+        assertThat(solo.sent(Message.EvidenceMessage.class)).isNotEmpty();
+        assertThat(solo.replica().pending()).isEmpty();
+
+        members.put(STRANGER.publicKey(), "acme");
+        tick(solo, 600);
+        assertThat(solo.pooled).extracting(Transaction::sender).containsOnly(STRANGER.publicKey());
+    }
+
+    private static void tick(Solo solo, int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            solo.fire(Timer.Tick.class);
+        }
+    }
+}

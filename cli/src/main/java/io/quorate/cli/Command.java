@@ -17,6 +17,7 @@ import io.quorate.cli.genesis.GenesisCommand;
 import io.quorate.cli.genesis.TestnetCommand;
 import io.quorate.cli.keys.KeyCommand;
 import io.quorate.cli.keys.TokenCommand;
+import io.quorate.cli.members.MemberCommand;
 import io.quorate.cli.node.NodeCommand;
 import io.quorate.cli.node.NodeRunner;
 import io.quorate.cli.simulate.ReplayCommand;
@@ -64,6 +65,7 @@ enum Command {
     TX,
     RECEIPT,
     VERIFY,
+    MEMBER,
     VALIDATOR,
     KEY,
     TOKEN,
@@ -85,7 +87,7 @@ enum Command {
 
     /** Whether the command creates and verifies so few signatures that loading a native library would take longer. */
     boolean usesFewSignatures() {
-        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, VALIDATOR, KEY, GENESIS)
+        return EnumSet.of(REGISTER, OPEN, VOTE, COMMIT, REVEAL, KV, CALL, MEMBER, VALIDATOR, KEY, GENESIS)
                 .contains(this);
     }
 
@@ -114,6 +116,7 @@ enum Command {
             case TX -> new TxCommand(terminal);
             case RECEIPT -> new ReceiptCommand(terminal);
             case VERIFY -> new VerifyCommand(terminal);
+            case MEMBER -> new MemberCommand(terminal).specification();
             case VALIDATOR -> new ValidatorCommand(terminal);
             case KEY -> new KeyCommand(terminal).specification(subcommand);
             case TOKEN -> new TokenCommand(terminal);

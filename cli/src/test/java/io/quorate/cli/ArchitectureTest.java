@@ -158,7 +158,7 @@ class ArchitectureTest {
                 "options rpc",
                 "audit bench genesis keys node simulate status",
                 "devnet store transactions",
-                "decisions validators",
+                "decisions members validators",
                 ROOT);
     }
 

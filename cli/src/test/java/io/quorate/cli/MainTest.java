@@ -52,7 +52,7 @@ class MainTest {
         key inspct                         | key: unknown subcommand "inspct"; did you mean "inspect"? (see quorate key --help)
         key inspect                        | key inspect: specify either --base-path or one of --alice, --bob, --charlie, --dave, --eve, --ferdie
         genesis show locl                  | there is no chain "locl"; did you mean "local"? (or give the path of a genesis file)
-        genesis new                        | genesis new: no validators specified: pass --validator or --development N
+        genesis new                        | genesis new: no founders specified: pass --member FILE or --development N
         bench --duration soon              | --duration: "soon" is not a valid duration: expected a value such as 250ms, 20s, 5m or 1h
         status --rpc nowhere               | --rpc nowhere: expected a URL such as http://127.0.0.1:9944
         receipt                            | receipt: specify exactly one of --decision, --key, --tx

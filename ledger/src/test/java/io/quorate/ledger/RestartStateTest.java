@@ -46,6 +46,7 @@ class RestartStateTest {
                 NEW,
                 old.time(),
                 members,
+                old.parameters(),
                 new Genesis.Restart(old.chain(), new Height(1), new BlockId(Hash.ZERO), Hash.ZERO));
         ReadableState reader = key -> Optional.ofNullable(state.get(key));
         Consumer<StateChanges> writer = changes -> changes.entries()
@@ -53,10 +54,10 @@ class RestartStateTest {
                         (key, value) -> value.ifPresentOrElse(bytes -> state.put(key, bytes), () -> state.remove(key)));
         List<StateEntry> entries = entries(state);
         state.clear();
-        writer.accept(RestartState.begin(genesis));
         for (int i = 0; i < entries.size(); i += part) {
             writer.accept(RestartState.inherit(reader, entries.subList(i, Math.min(i + part, entries.size()))));
         }
+        writer.accept(RestartState.seatValidators(reader, genesis));
         new DerivedEntries(reader, writer).add(entries(state));
         return Ledger.chain(genesis, StakingChain.SCHEME, StakingChain.SCHEME);
     }

@@ -1,6 +1,6 @@
 package io.quorate.api.genesis;
 
-/** A genesis file is invalid. The message is one line that lists all problems. */
+/** A genesis file or a member file is invalid. The message is one line that lists all problems. */
 public final class GenesisException extends RuntimeException {
 
     GenesisException(String problem) {

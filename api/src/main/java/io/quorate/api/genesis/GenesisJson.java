@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.api.json.Doc;
 import io.quorate.api.json.Values;
 import io.quorate.chain.Chain;
+import io.quorate.chain.members.MemberFiles;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.protocol.codec.Limits;
 import io.quorate.protocol.types.BlockId;
@@ -32,6 +33,9 @@ record GenesisJson(
         @Doc("whether public development keys and unencrypted keystores are allowed")
         boolean development,
 
+        @Doc("who may connect and write; open only for development") @Values(oneOf = {"members", "open"})
+        String access,
+
         @Doc("block time of genesis, as 2025-01-01T00:00:00Z")
         String time,
 
@@ -41,7 +45,7 @@ record GenesisJson(
         @Doc("how long a leader without transactions waits, 10ms to 1m")
         String blockInterval,
 
-        @Doc("1s to 168h") String epochDuration,
+        @Doc("1s to 24h") String epochDuration,
 
         @Doc("at least the longest transaction with evidence") @Values(min = 1, max = Limits.MAX_BODY_BYTES)
         int maxBlockBytes,
@@ -69,7 +73,10 @@ record GenesisJson(
             @Doc("in hex, an Ed25519 key or an address") String accountKey,
 
             @Doc("at most 2^61 in all, with the allotments") @Values(min = 1, max = VotingPower.LIMIT)
-            VotingPower stake) {}
+            VotingPower stake,
+
+            @Doc("its member file; optional only for development, and for a member that a restart inherits")
+            Optional<MemberFileJson> file) {}
 
     record Stake(
             @Doc("in basis points; default 500") @Values(min = 0, max = Staking.WHOLE)
@@ -125,7 +132,8 @@ record GenesisJson(
                         member.name(),
                         member.consensusKey().toHex(),
                         member.accountKey().toHex(),
-                        member.stake()))
+                        member.stake(),
+                        MemberFiles.of(member).map(MemberFileJson::of)))
                 .toList();
         List<Allotment> allotments = staking.allotments().stream()
                 .map(allotment -> new Allotment(allotment.account().toHex(), allotment.stake()))
@@ -143,6 +151,7 @@ record GenesisJson(
                 FORMAT,
                 genesis.name(),
                 genesis.development(),
+                genesis.access().label(),
                 Instant.ofEpochMilli(genesis.time().millis()).toString(),
                 genesis.scheme(),
                 duration.apply(genesis.delta()),

@@ -10,9 +10,15 @@ import io.quorate.api.text.Durations;
 import io.quorate.api.text.Nearest;
 import io.quorate.api.text.QuotedName;
 import io.quorate.chain.SchemaCodec;
+import io.quorate.chain.members.KeySchemes;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.members.Members;
 import io.quorate.chain.module.Encoding;
 import io.quorate.chain.module.Identifiers;
 import io.quorate.chain.module.ModuleSchema;
+import io.quorate.chain.proto.MembersProto.FileKey;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
@@ -27,6 +33,7 @@ import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.ModuleSpec;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Staking;
 import io.quorate.protocol.types.VotingPower;
 import java.time.Duration;
@@ -36,6 +43,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -47,6 +55,9 @@ import java.util.stream.IntStream;
 final class GenesisReader {
     private static final int MAX_PROBLEMS = 20;
     private static final PublicKey NO_KEY = PublicKey.of(new byte[] {0});
+
+    private static final String PUBLIC_KEY =
+            "is a public development key, and the chain is not marked \"development\": generate a key";
 
     private final GenesisJson json;
     private final List<String> problems = new ArrayList<>();
@@ -90,9 +101,17 @@ final class GenesisReader {
                 json.development(),
                 value("time", new BlockTime(0), this::time),
                 scheme.id(),
-                duration("delta", json.delta(), Duration.ofMillis(10), Duration.ofSeconds(10)),
-                duration("blockInterval", json.blockInterval(), Duration.ofMillis(10), Duration.ofMinutes(1)),
-                duration("epochDuration", json.epochDuration(), Duration.ofSeconds(1), Duration.ofDays(7)),
+                duration("delta", json.delta(), Parameters.MIN_DELTA, Parameters.MAX_DELTA),
+                duration(
+                        "blockInterval",
+                        json.blockInterval(),
+                        Parameters.MIN_BLOCK_INTERVAL,
+                        Parameters.MAX_BLOCK_INTERVAL),
+                duration(
+                        "epochDuration",
+                        json.epochDuration(),
+                        Parameters.MIN_EPOCH_DURATION,
+                        Parameters.MAX_EPOCH_DURATION),
                 new BlockLimits(
                         json.maxBlockBytes(),
                         json.maxBlockTransactions(),
@@ -106,7 +125,14 @@ final class GenesisReader {
                                 entries,
                                 (path, entry) -> value(path, Ledger.SPECS.get(0), () -> module(path, entry))))
                         .orElse(Ledger.SPECS),
-                Access.OPEN);
+                Access.valueOf(json.access().toUpperCase(Locale.ROOT)));
+        if (genesis.access() == Access.OPEN && !genesis.development()) {
+            problems.add("access: only a development chain may be open");
+        }
+        if (genesis.access() == Access.MEMBERS
+                && !genesis.staking().allotments().isEmpty()) {
+            problems.add("staking.allotments: only an open chain has allotments: admit members by a proposal");
+        }
         if (totalStake > VotingPower.LIMIT) {
             problems.add("the total stake exceeds 2^61");
         }
@@ -115,6 +141,10 @@ final class GenesisReader {
                 problems.isEmpty(),
                 problems.stream().limit(MAX_PROBLEMS).collect(Collectors.joining("; "))
                         + (hidden > 0 ? "; and " + hidden + " more" : ""));
+        genesis.parameters().outOfRange(Limits.evidenceTransaction(scheme)).ifPresent(range -> {
+            throw new IllegalArgumentException(
+                    range.name() + ": must be between " + range.min() + " and " + range.max());
+        });
         // All messages must fit into a frame. Otherwise a peer would be the first to notice.
         var unused = Limits.of(genesis, scheme);
         if (!genesis.modules().containsAll(Ledger.SPECS)) {
@@ -155,11 +185,41 @@ final class GenesisReader {
     }
 
     private Genesis.Member member(String path, GenesisJson.Member member) {
-        return new Genesis.Member(
-                value(path + ".name", "", () -> unique("validator", Identifiers.require("a name", member.name()))),
-                value(path + ".consensusKey", NO_KEY, () -> unique("consensus", key(member.consensusKey(), scheme))),
-                account(path, member.accountKey(), member.stake()),
-                member.stake());
+        String name =
+                value(path + ".name", "", () -> unique("validator", Identifiers.require("a name", member.name())));
+        PublicKey consensusKey =
+                value(path + ".consensusKey", NO_KEY, () -> unique("consensus", key(member.consensusKey(), scheme)));
+        PublicKey account = account(path, member.accountKey(), member.stake());
+        // A restarted chain has its members in its first state.
+        if (member.file().isEmpty() && !json.development() && json.restart().isEmpty()) {
+            problems.add(path + ".file: is missing: only a development chain has founders without a member file");
+        }
+        Optional<ByteString> file = member.file()
+                .map(given -> value(
+                        path + ".file", ByteString.EMPTY, () -> file(given.message(), name, consensusKey, account)));
+        return new Genesis.Member(name, consensusKey, account, member.stake(), file);
+    }
+
+    // members.md, Genesis ceremony: the consensus key itself has signed which owner key stands beside it
+    private ByteString file(MemberFile file, String name, PublicKey consensusKey, PublicKey account) {
+        MemberFiles.check(file, new KeySchemes(scheme, SignatureSchemes.ed25519()));
+        require(file.getName().equals(name), "is the file of another member, " + file.getName());
+        require(
+                MemberFiles.keys(file, Role.CONSENSUS).equals(List.of(consensusKey)),
+                "does not have this consensusKey");
+        // A member's account stays its first owner key, also if a restart replaces that.
+        require(
+                json.restart().isPresent() || MemberFiles.owner(file).equals(account),
+                "its owner key is not this accountKey");
+        for (FileKey key : file.getKeysList()) {
+            PublicKey address = Members.key(key.getKey()).address();
+            if (key.getRole() != Role.CONSENSUS && !address.equals(account)) {
+                String label = "its " + Members.label(key.getRole()) + " key ";
+                require(seen.add(List.of("account", address)), label + "is also another founder's");
+                require(json.development() || !DevelopmentKeys.isDevelopmentKey(scheme, address), label + PUBLIC_KEY);
+            }
+        }
+        return Encoding.embed(file);
     }
 
     private Staking staking(GenesisJson.Stake given) {
@@ -241,9 +301,7 @@ final class GenesisReader {
     }
 
     private PublicKey requirePrivate(PublicKey key, SignatureScheme of) {
-        require(
-                json.development() || !DevelopmentKeys.isDevelopmentKey(of, key),
-                "is a public development key, and the chain is not marked \"development\": generate a key");
+        require(json.development() || !DevelopmentKeys.isDevelopmentKey(of, key), PUBLIC_KEY);
         return key;
     }
 

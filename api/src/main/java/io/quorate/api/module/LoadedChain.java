@@ -74,11 +74,6 @@ public final class LoadedChain {
         return genesisBlock;
     }
 
-    /** The same code for a chain that was restarted from this one. */
-    public LoadedChain restartedAs(Genesis successor) {
-        return new LoadedChain(successor, modules);
-    }
-
     /**
      * Creates the chain.
      *

@@ -270,8 +270,15 @@ public final class ConsensusAnswers {
             @Doc("database corruption, and disk stalls in the last 10 minutes")
             List<DiskProblem> disk,
 
+            @Doc("the owner key that controls this node's validator, if it is not in the node's setting owner")
+            Optional<Owner> unknownOwner,
+
             @Doc("the height that this node is catching up to")
             Optional<Long> syncTarget) {}
+
+    public record Owner(
+            @Doc("the member's name") String member,
+            @Doc("the address of its owner key") PublicKey key) {}
 
     public record DiskProblem(
             @Doc("description of the problem") String problem,

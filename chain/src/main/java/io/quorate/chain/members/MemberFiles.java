@@ -8,6 +8,8 @@ import io.quorate.chain.proto.MembersProto.MemberFile;
 import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signer;
+import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.VotingPower;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +65,24 @@ public final class MemberFiles {
     /** The address of the owner key. The file must be well-formed. */
     public static PublicKey owner(MemberFile file) {
         return keys(file, Role.OWNER).get(0).address();
+    }
+
+    /** The member file of a founder, if it has one. */
+    public static Optional<MemberFile> of(Genesis.Member founder) {
+        return founder.file().map(bytes -> Encoding.decodeStrictly(MemberFile.getDefaultInstance(), bytes));
+    }
+
+    /**
+     * The founder of a well-formed file.
+     *
+     * @throws IllegalArgumentException if it has no consensus key
+     */
+    public static Genesis.Member founder(MemberFile file, VotingPower stake) {
+        PublicKey consensusKey = keys(file, Role.CONSENSUS).stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(file.getName()
+                        + " has no consensus key, and each founder has a validator: admit it later, by a proposal"));
+        return new Genesis.Member(file.getName(), consensusKey, owner(file), stake, Optional.of(Encoding.embed(file)));
     }
 
     /**

@@ -45,9 +45,14 @@ public final class StakingRules {
     /** The members, the stake and the validators of genesis. */
     public static Overlay firstEntries(Genesis genesis) {
         Overlay overlay = new Overlay(key -> Optional.empty());
-        MemberRegistry registry = new MemberRegistry(overlay, event -> {});
+        genesis.members().forEach(new MemberRegistry(overlay, event -> {})::found);
+        seatValidators(overlay, genesis);
+        return overlay;
+    }
+
+    /** Writes the stake and the validators of genesis into a state that has none. */
+    public static void seatValidators(Overlay overlay, Genesis genesis) {
         for (Genesis.Member member : genesis.members()) {
-            registry.found(member);
             ConsensusKeys.bind(overlay, member.consensusKey(), member.accountKey());
             StakeTotals.open(
                     overlay,
@@ -60,7 +65,6 @@ public final class StakingRules {
         }
         // consensus.md, Epochs: the genesis block is all of epoch 0
         PastSets.first(overlay, Epoch.ZERO.next(), genesis.validators());
-        return overlay;
     }
 
     /**

@@ -41,6 +41,12 @@ public final class TableKeys {
                 : Optional.empty();
     }
 
+    /** Whether a state key is of an entry or an index of one of a module's tables. */
+    public static boolean isOf(String module, StateKey key) {
+        return (Space.TABLE.isOf(key) || Space.TABLE_INDEX.isOf(key))
+                && new String(key.toBytes(), 1, key.length() - 1, StandardCharsets.UTF_8).startsWith(module + "/");
+    }
+
     static StateKey indexPage(Table<?> table, long number) {
         return Space.TABLE_INDEX.key(Encoding.utf8(table + "/" + number));
     }

@@ -1,24 +1,20 @@
 package io.quorate.cli.genesis;
 
+import io.quorate.api.genesis.MemberFileFormat;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.cli.genesis.EndpointOptions.Endpoint;
 import io.quorate.cli.options.KeystorePassphrase;
-import io.quorate.cli.options.NewModuleOptions;
-import io.quorate.cli.options.SchemeOption;
 import io.quorate.cli.terminal.Terminal;
 import io.quorate.crypto.keystore.KeyEntry;
 import io.quorate.crypto.keystore.KeyPurpose;
 import io.quorate.crypto.keystore.Keystore;
 import io.quorate.crypto.keystore.Passphrase;
 import io.quorate.crypto.signature.SignatureScheme;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.node.config.Chains;
 import io.quorate.node.config.FileErrors;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeKeys;
 import io.quorate.node.config.OperatorException;
-import io.quorate.node.p2p.identity.Multiaddr;
-import io.quorate.node.p2p.identity.PeerIds;
-import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
@@ -29,9 +25,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +41,8 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Copy only its own directory to each machine, and run there: quorate --config node.toml",
-            "To run all validators locally: docker compose up",
+            "To run all validators locally: pass --hosts 127.0.0.1, or omit --hosts and run docker compose up.",
+            "The owner keys are in the directory owners. No node needs them: keep them offline.",
             ""
         },
         sortOptions = false,
@@ -56,6 +50,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  quorate testnet --validators 4 --output net",
+            "  quorate testnet --validators 4 --hosts 127.0.0.1 --ports 31000 --rpc-ports 32000 --output net",
             "  quorate testnet --validators 3 --hosts 192.0.2.1,192.0.2.2,192.0.2.3 --output net"
         })
 public final class TestnetCommand implements Callable<Integer> {
@@ -75,60 +70,39 @@ public final class TestnetCommand implements Callable<Integer> {
     @Option(names = "--output", required = true, paramLabel = "DIR", description = "Output directory; must not exist.")
     private Path output = Path.of("");
 
-    @Option(
-            names = "--hosts",
-            split = ",",
-            paramLabel = "HOST",
-            description = "Address or host name of each validator. Default: the service names in the compose file.")
-    private List<String> hosts = List.of();
-
     @Option(names = "--name", defaultValue = "testnet", paramLabel = "NAME", description = "Name of the chain.")
     private String name = "testnet";
 
-    @Option(
-            names = "--epoch-duration",
-            paramLabel = "DURATION",
-            defaultValue = GenesisCommand.EPOCH,
-            description = "Epoch length; the validator set changes only between epochs. Default: ${DEFAULT-VALUE}.")
-    private String epoch = GenesisCommand.EPOCH;
+    @Mixin
+    private final EndpointOptions endpoints = new EndpointOptions();
 
     @Mixin
-    private SchemeOption votes = new SchemeOption();
-
-    @Mixin
-    private final NewModuleOptions modules = new NewModuleOptions();
+    private final NewChainOptions chain = new NewChainOptions();
 
     public TestnetCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    private record Machine(
-            String name, String host, Path directory, KeyEntry node, KeyEntry validator, KeyEntry account) {
-        Genesis.Member member() {
-            return new Genesis.Member(
-                    name,
-                    validator.publicKey(),
-                    account.publicKey().address(),
-                    new VotingPower(DevelopmentMembers.STAKE));
-        }
-
-        String address() {
-            boolean numeric = host.contains(":") || host.matches("[0-9.]+");
-            String kind = host.contains(":") ? "ip6" : numeric ? "ip4" : "dns4";
-            return "/" + kind + "/" + host + "/tcp/30333/p2p/" + PeerIds.of(node.publicKey());
+    private record Machine(MemberFile file, Endpoint endpoint, KeyEntry owner, NodeKeySet keys) {
+        String name() {
+            return file.getName();
         }
     }
 
     @Override
     public Integer call() {
         List<Machine> machines = machines();
-        byte[] genesis = genesis(machines);
+        List<Genesis.Member> founders = machines.stream()
+                .map(machine -> MemberFiles.founder(machine.file(), new VotingPower(DevelopmentMembers.STAKE)))
+                .toList();
+        byte[] bytes = GenesisFile.write(chain.draft(name, false, NewChainOptions.now(), founders));
+        Genesis genesis = chain.modules().check(bytes, "testnet");
         try {
             directory(output);
             for (Machine machine : machines) {
-                write(machine, genesis, machines);
+                write(machine, bytes, genesis);
             }
-            writeFile(output.resolve("genesis.json"), genesis);
+            writeFile(output.resolve("genesis.json"), bytes);
             writeFile(output.resolve("compose.yaml"), compose(machines));
         } catch (IOException e) {
             throw OperatorException.failure("cannot write to " + output + ": " + FileErrors.reason(e), e);
@@ -136,6 +110,7 @@ public final class TestnetCommand implements Callable<Integer> {
         terminal.print("wrote chain " + name + " with " + count + " validators to " + output
                 + ": copy each of the directories " + machines.get(0).name() + " to "
                 + machines.get(count - 1).name() + " to its machine, and run there: quorate --config node.toml");
+        terminal.print("the owner keys are in " + output.resolve("owners") + ": keep them offline");
         return 0;
     }
 
@@ -143,84 +118,58 @@ public final class TestnetCommand implements Callable<Integer> {
         if (count < 1 || count > MAX_VALIDATORS) {
             throw OperatorException.usage("--validators: must be between 1 and " + MAX_VALIDATORS);
         }
-        if (!hosts.isEmpty() && hosts.size() != count) {
-            throw OperatorException.usage(
-                    "--hosts lists " + hosts.size() + " hosts for " + count + " validators: specify one per validator");
-        }
-        if (hosts.stream().distinct().count() < hosts.size()) {
-            throw OperatorException.usage("--hosts has a duplicate: each validator needs its own host");
-        }
+        List<String> names = IntStream.rangeClosed(1, count)
+                .mapToObj(number -> "validator-" + number)
+                .toList();
+        List<Endpoint> all = endpoints.endpoints(names);
         if (Files.exists(output)) {
             throw OperatorException.usage("--output " + output + " already exists: choose a new directory");
         }
-        SignatureScheme scheme = votes.scheme();
-        List<Machine> machines = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            String machine = "validator-" + (i + 1);
-            machines.add(new Machine(
-                    machine,
-                    hosts.isEmpty() ? machine : hosts.get(i),
-                    output.resolve(machine),
-                    fresh(KeyPurpose.NODE, SignatureSchemes.ed25519()),
-                    fresh(KeyPurpose.VALIDATOR, scheme),
-                    fresh(KeyPurpose.ACCOUNT, scheme.newest())));
-        }
-        for (Machine machine : machines) {
-            OperatorException.check(
-                    "--hosts: " + machine.host() + " is not a valid host: ", () -> Multiaddr.parse(machine.address()));
-        }
-        return machines;
+        return IntStream.range(0, count)
+                .mapToObj(i -> machine(names.get(i), all.get(i)))
+                .toList();
+    }
+
+    private Machine machine(String member, Endpoint endpoint) {
+        KeyEntry owner = fresh(KeyPurpose.OWNER, chain.scheme().newest());
+        NodeKeySet keys = NodeKeySet.of(chain.scheme(), true, this::fresh);
+        return new Machine(keys.memberFile(member, owner, List.of(endpoint.peers())), endpoint, owner, keys);
     }
 
     private KeyEntry fresh(KeyPurpose purpose, SignatureScheme scheme) {
         return KeyEntry.generate(purpose, scheme, random);
     }
 
-    private byte[] genesis(List<Machine> machines) {
-        Genesis model = Chains.load("local");
-        byte[] bytes = GenesisFile.write(new Genesis(
-                        new ChainId(model.chain().hash()),
-                        name,
-                        false,
-                        new BlockTime(
-                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toEpochMilli()),
-                        votes.scheme().id(),
-                        model.delta(),
-                        model.blockInterval(),
-                        GenesisCommand.duration("--epoch-duration", epoch),
-                        SchemeOption.widened(model.limits(), votes.scheme()),
-                        machines.stream().map(Machine::member).toList())
-                .withModules(modules.specs()));
-        modules.check(bytes, "testnet");
-        return bytes;
+    private void write(Machine machine, byte[] genesisFile, Genesis genesis) throws IOException {
+        Path home = directory(output.resolve(machine.name()));
+        store(machine.keys().all(), NodeKeys.directory(directory(home.resolve("data"))), home.resolve("passphrase"));
+        writeFile(home.resolve("genesis.json"), genesisFile);
+        writeFile(
+                home.resolve("node.toml"),
+                settings(machine, genesis, chain.modules().copyTo(home)));
+
+        Path owner = directory(output.resolve("owners").resolve(machine.name()));
+        store(List.of(machine.owner()), owner, owner.resolve("passphrase"));
+        writeFile(
+                directory(output.resolve("members")).resolve(machine.name() + ".json"),
+                MemberFileFormat.write(machine.file()));
     }
 
-    private void write(Machine machine, byte[] genesis, List<Machine> all) throws IOException {
-        directory(machine.directory());
+    /** Encrypts keys with a new passphrase. */
+    private void store(List<KeyEntry> keys, Path keystore, Path passphraseFile) throws IOException {
         byte[] secret = new byte[PASSPHRASE_BYTES];
         random.nextBytes(secret);
         String text = HexFormat.of().formatHex(secret);
         Files.write(
-                Files.createFile(machine.directory().resolve("passphrase"), permissions("rw-------")),
+                Files.createFile(passphraseFile, permissions("rw-------")),
                 (text + "\n").getBytes(StandardCharsets.US_ASCII));
         try (KeystorePassphrase passphrase = new KeystorePassphrase(Optional.of(Passphrase.of(text.toCharArray())))) {
-            directory(machine.directory().resolve("data"));
-            Keystore keystore =
-                    Keystore.open(NodeKeys.directory(machine.directory().resolve("data")));
-            keystore.store(KeyPurpose.NODE.id(), machine.node(), passphrase.passphrase());
-            keystore.store(KeyPurpose.VALIDATOR.id(), machine.validator(), passphrase.passphrase());
-            keystore.store(KeyPurpose.ACCOUNT.id(), machine.account(), passphrase.passphrase());
+            keys.forEach(key -> Keystore.open(keystore).store(key.purpose().id(), key, passphrase.passphrase()));
         }
-        writeFile(machine.directory().resolve("genesis.json"), genesis);
-        writeFile(
-                machine.directory().resolve("node.toml"), settings(machine, all, modules.copyTo(machine.directory())));
     }
 
-    private static byte[] settings(Machine machine, List<Machine> all, List<String> jars) {
-        List<String> others = all.stream()
-                .filter(other -> !other.name().equals(machine.name()))
-                .map(other -> "    \"" + other.address() + "\",\n")
-                .toList();
+    private static byte[] settings(Machine machine, Genesis genesis, List<String> jars) {
+        Endpoint endpoint = machine.endpoint();
         return ("# " + machine.name() + ", run in this directory: quorate --config node.toml\n"
                         + "chain = \"genesis.json\"\n"
                         + (jars.isEmpty() ? "" : "module = [\"" + String.join("\", \"", jars) + "\"]\n")
@@ -228,7 +177,8 @@ public final class TestnetCommand implements Callable<Integer> {
                         + "validator = true\n"
                         + "base-path = \"data\"\n"
                         + "passphrase-file = \"passphrase\"\n"
-                        + "bootnodes = [\n" + String.join("", others) + "]\n")
+                        + endpoint.settings()
+                        + NodeSettings.of(machine.file(), genesis))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -243,6 +193,7 @@ public final class TestnetCommand implements Callable<Integer> {
                         + "services:\n");
         IntStream.range(0, machines.size()).forEach(i -> {
             String machine = machines.get(i).name();
+            Endpoint endpoint = machines.get(i).endpoint();
             text.append("  " + machine + ":\n")
                     .append("    image: quorate\n")
                     .append("    user: \"" + user + "\"\n")
@@ -255,16 +206,18 @@ public final class TestnetCommand implements Callable<Integer> {
                     .append("      QUORATE_RPC_BEHIND_PROXY: \"true\"\n")
                     .append("      QUORATE_PROMETHEUS_EXTERNAL: \"true\"\n")
                     .append("    ports:\n")
-                    .append("      - \"" + (30_333 + i) + ":30333\"\n")
-                    .append("      - \"127.0.0.1:" + (9_944 + i) + ":9944\"\n")
-                    .append("      - \"127.0.0.1:" + (19_615 + i) + ":9615\"\n")
+                    .append("      - \"" + (EndpointOptions.PORT + i) + ":"
+                            + endpoint.peers().port() + "\"\n")
+                    .append("      - \"127.0.0.1:" + (EndpointOptions.RPC_PORT + i) + ":" + endpoint.rpcPort() + "\"\n")
+                    .append("      - \"127.0.0.1:" + (19_615 + i) + ":"
+                            + endpoint.prometheusPort().orElse(EndpointOptions.PROMETHEUS_PORT) + "\"\n")
                     .append("    restart: unless-stopped\n");
         });
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void directory(Path path) throws IOException {
-        Files.createDirectories(path, permissions("rwx------"));
+    private static Path directory(Path path) throws IOException {
+        return Files.createDirectories(path, permissions("rwx------"));
     }
 
     private static void writeFile(Path file, byte[] bytes) throws IOException {

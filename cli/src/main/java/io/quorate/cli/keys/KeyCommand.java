@@ -103,7 +103,7 @@ public final class KeyCommand {
     }
 
     private static final String JSON_HELP = "Print JSON.";
-    private static final String PURPOSE_HELP = "node, validator, account or instance.";
+    private static final String PURPOSE_HELP = "node, validator, account, instance or owner.";
     private static final String NAME_HELP = "The key file's name. Default: the purpose.";
 
     @Command(

@@ -1,8 +1,11 @@
 package io.quorate.cli.store;
 
 import io.quorate.api.text.Nearest;
-import io.quorate.cli.genesis.GenesisCommand;
-import io.quorate.cli.genesis.MemberOptions;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.members.Members;
+import io.quorate.cli.genesis.FounderOptions;
+import io.quorate.cli.genesis.GenesisText;
+import io.quorate.cli.genesis.ParameterOptions;
 import io.quorate.cli.options.BasePathOption;
 import io.quorate.cli.options.ChainOption;
 import io.quorate.cli.options.ModuleOption;
@@ -80,7 +83,9 @@ public record RestartCommand(Terminal terminal) {
     @Command(
             name = "plan",
             header = "Write the genesis file of the new chain. No node is changed.",
-            description = "%nThe output is deterministic: the same block and validators produce the same file.%n",
+            description =
+                    "%nAll members stay, and so do the modules and, unless you replace them, the parameters in force. --member adds a validator."
+                            + " If its name is a member's, the file replaces that member's owner, operator and node keys. The same block and options produce the same file.%n",
             sortOptions = false,
             footer = {"", "Example:", PLAN})
     int plan(
@@ -90,14 +95,15 @@ public record RestartCommand(Terminal terminal) {
                             paramLabel = "NAME[,NAME...]",
                             description = "Old validators to keep, with their keys and stake.")
                     Optional<String> kept,
-            @Mixin MemberOptions added,
+            @Mixin FounderOptions added,
+            @Mixin ParameterOptions changes,
             @Option(names = "--out", required = true, paramLabel = "FILE", description = "Output file; must not exist.")
                     Path out) {
-        if (kept.isEmpty() && added.members().isEmpty()) {
-            throw OperatorException.usage("restart plan: no validators specified: pass --keep or --validator");
+        if (kept.isEmpty() && added.isEmpty()) {
+            throw OperatorException.usage("restart plan: no validators specified: pass --keep or --member");
         }
-        List<Genesis.Member> members = new ArrayList<>(added.members());
         SnapshotVerifier verifier = source.verifier();
+        List<Genesis.Member> members = new ArrayList<>(added.founders(Chains.votes(verifier.genesis())));
         // Beside the result, since the system's temporary directory may be too small for a state.
         Path scratch = FileErrors.explain(
                 "cannot write " + out,
@@ -107,9 +113,9 @@ public record RestartCommand(Terminal terminal) {
             kept.stream()
                     .flatMap(names -> Stream.of(names.split(",", -1)))
                     .forEach(name -> members.add(named(old, name)));
-            byte[] bytes = restart.plan(members);
+            byte[] bytes = restart.plan(members, changes.applyTo(restart.parameters()));
             FileErrors.explain("cannot write " + out, () -> Files.write(out, bytes, StandardOpenOption.CREATE_NEW));
-            show(GenesisFile.parse(bytes, out.toString()), old);
+            show(GenesisFile.parse(bytes, out.toString()), restart);
             showTrust(verifier);
             terminal.print("wrote " + out + ": compare the chain id with the other operators");
             return 0;
@@ -125,7 +131,7 @@ public record RestartCommand(Terminal terminal) {
                 old.stream().filter(member -> member.name().equals(name)).toList();
         if (found.size() > 1) {
             throw OperatorException.usage(
-                    "--keep " + name + ": several validators have this name; pass the keys with --validator");
+                    "--keep " + name + ": several validators have this name; pass its member file with --member");
         }
         return found.stream()
                 .findFirst()
@@ -138,11 +144,16 @@ public record RestartCommand(Terminal terminal) {
             name = "apply",
             header = "Initialize a new base path with the initial state of the new chain.",
             description =
-                    "%nChecks that the new genesis has the certified state and the rules of the old chain. After an"
+                    "%nChecks that the new genesis has the certified state and the rules of the old chain, apart from the"
+                            + " parameters that you pass. After an"
                             + " interruption, run it again.%n",
             sortOptions = false,
             footer = {"", "Example:", APPLY})
-    int apply(@Mixin Source source, @Mixin ChainOption chain, @Mixin BasePathOption base) {
+    int apply(
+            @Mixin Source source,
+            @Mixin ChainOption chain,
+            @Mixin BasePathOption base,
+            @Mixin ParameterOptions changes) {
         Genesis genesis = chain.genesis();
         if (genesis.restart().isEmpty()) {
             throw OperatorException.usage(
@@ -150,7 +161,7 @@ public record RestartCommand(Terminal terminal) {
         }
         SnapshotVerifier verifier = source.verifier();
         try {
-            initialize(base.path(), genesis, source, verifier);
+            initialize(base.path(), genesis, source, verifier, changes);
         } catch (StorageException e) {
             throw OperatorException.failure(String.valueOf(e.getMessage()), e);
         }
@@ -159,7 +170,8 @@ public record RestartCommand(Terminal terminal) {
         return 0;
     }
 
-    private void initialize(Path path, Genesis genesis, Source source, SnapshotVerifier verifier) {
+    private void initialize(
+            Path path, Genesis genesis, Source source, SnapshotVerifier verifier, ParameterOptions changes) {
         try (BasePath target = BasePath.lock(path)) {
             if (target.hasDatabase()) {
                 throw OperatorException.failure(
@@ -170,8 +182,8 @@ public record RestartCommand(Terminal terminal) {
             Path scratch = target.root().resolve("restarting");
             SnapshotCommand.delete(scratch);
             try (ChainRestart restart = source.open(verifier, scratch)) {
-                restart.apply(genesis, target);
-                show(genesis, restart.validators());
+                restart.apply(source.modules.load(genesis), changes.applyTo(restart.parameters()), target);
+                show(genesis, restart);
             } catch (IOException e) {
                 throw OperatorException.failure("cannot write " + target.database() + ": " + FileErrors.reason(e), e);
             } finally {
@@ -185,12 +197,28 @@ public record RestartCommand(Terminal terminal) {
         TrustedOption.note(verifier.start(), terminal);
     }
 
-    private void show(Genesis genesis, List<Genesis.Member> old) {
-        terminal.print(GenesisCommand.line(genesis.restart().orElseThrow()));
+    private void show(Genesis genesis, ChainRestart restart) {
+        List<Genesis.Member> old = restart.validators();
+        terminal.print(GenesisText.line(genesis.restart().orElseThrow()));
         for (Genesis.Member member : genesis.members()) {
-            show(old.contains(member) ? "kept" : "new", member);
+            boolean wasValidator = old.stream().map(Genesis.Member::accountKey).anyMatch(member.accountKey()::equals);
+            show(old.contains(member) ? "kept" : wasValidator ? "changed" : "new", member);
+            MemberFiles.of(member)
+                    .map(MemberFiles::owner)
+                    .ifPresent(owner -> terminal.print("  owner     " + owner
+                            + restart.members()
+                                    .find(member.name())
+                                    .map(known -> Members.key(known.getOwner()))
+                                    .filter(before -> !before.equals(owner))
+                                    .map(before -> " replaces " + before)
+                                    .orElse("")));
         }
-        old.stream().filter(member -> !genesis.members().contains(member)).forEach(member -> show("removed", member));
+        old.stream()
+                .filter(member -> genesis.members().stream()
+                        .map(Genesis.Member::accountKey)
+                        .noneMatch(member.accountKey()::equals))
+                .forEach(member -> show("removed", member));
+        GenesisText.lines(genesis.parameters()).forEach(terminal::print);
         terminal.print("chain id    " + genesis.chain());
     }
 

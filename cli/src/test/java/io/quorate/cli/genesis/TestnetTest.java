@@ -2,16 +2,24 @@ package io.quorate.cli.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.options.MemberFileOption;
 import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.keystore.Keystore;
 import io.quorate.node.config.GenesisFile;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
+import io.quorate.node.config.PassphraseSource;
 import io.quorate.node.config.Settings;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.protocol.types.Access;
 import io.quorate.protocol.types.Genesis;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -57,6 +65,7 @@ class TestnetTest {
         assertThat(run("--validators", "2").status()).isZero();
         Genesis genesis = GenesisFile.read(net().resolve("genesis.json"));
         assertThat(genesis.development()).isFalse();
+        assertThat(genesis.access()).isEqualTo(Access.MEMBERS);
 
         for (int i = 0; i < 2; i++) {
             NodeConfig config = config(net().resolve("validator-" + (i + 1)));
@@ -67,11 +76,20 @@ class TestnetTest {
             assertThat(config.identity().validator()).isTrue();
             assertThat(config.identity().name()).isEqualTo(member.name());
             assertThat(keys.validator().active().orElseThrow().publicKey()).isEqualTo(member.consensusKey());
-            assertThat(keys.keystore()
-                            .load(KeyPurpose.ACCOUNT.id(), keys.passphrase())
+            MemberFile file = MemberFileOption.read(net().resolve("members/" + member.name() + ".json"));
+            assertThat(MemberFiles.of(member)).contains(file);
+            assertThat(MemberFiles.keys(file, Role.OPERATOR))
+                    .containsExactly(keys.account().publicKey());
+            assertThat(MemberFiles.keys(file, Role.NODE))
+                    .containsExactly(keys.node().publicKey());
+            assertThat(keys.keystore().list()).containsExactly("account", "node", "validator");
+            Path owner = net().resolve("owners").resolve(member.name());
+            assertThat(config.identity().owners())
+                    .containsExactly(member.accountKey())
+                    .containsExactly(Keystore.open(owner)
+                            .load("owner", PassphraseSource.read(Optional.of(owner.resolve("passphrase")), Map.of()))
                             .orElseThrow()
-                            .publicKey())
-                    .isEqualTo(member.accountKey());
+                            .publicKey());
             Path other = net().resolve("validator-" + (2 - i));
             assertThat(config.network().bootnodes())
                     .containsExactly("/dns4/validator-" + (2 - i) + "/tcp/30333/p2p/"
@@ -108,6 +126,19 @@ class TestnetTest {
     }
 
     @Test
+    void portsAreListedOrCountUpOnOneHost() {
+        assertThat(run("--validators=2", "--hosts=127.0.0.1", "--ports=31000", "--prometheus-ports=7000,8000")
+                        .status())
+                .isZero();
+        NodeConfig second = config(net().resolve("validator-2"));
+
+        assertThat(second.network().listen()).isEqualTo(new InetSocketAddress("127.0.0.1", 31_001));
+        assertThat(second.network().bootnodes().get(0)).startsWith("/ip4/127.0.0.1/tcp/31000/p2p/");
+        assertThat(second.rpc().listen().getPort()).isEqualTo(9_945);
+        assertThat(second.metrics().listen().getPort()).isEqualTo(8_000);
+    }
+
+    @Test
     void theComposeFileStartsAllValidators() throws IOException {
         assertThat(run("--validators", "3").status()).isZero();
 
@@ -122,8 +153,12 @@ class TestnetTest {
     @Test
     void wrongOptionsAreReportedInOneLine() throws IOException {
         assertThat(run("--validators", "0").err()).isEqualTo("quorate: --validators: must be between 1 and 100\n");
-        assertThat(run("--validators", "2", "--hosts", "a").err())
-                .isEqualTo("quorate: --hosts lists 1 hosts for 2 validators: specify one per validator\n");
+        assertThat(run("--validators", "3", "--hosts", "a,b").err())
+                .isEqualTo("quorate: --hosts lists 2 values for 3 validators: specify one, or one per validator\n");
+        assertThat(run("--validators", "2", "--hosts", "a", "--ports", "9943").err())
+                .isEqualTo("quorate: --rpc-ports: port 9944 is used twice on a: choose another\n");
+        assertThat(run("--validators", "2", "--hosts", "a", "--ports", "65535").err())
+                .isEqualTo("quorate: --ports: port 65536 is not between 1 and 65535\n");
         assertThat(run("--validators", "1", "--hosts", "a/b").err())
                 .startsWith("quorate: --hosts: a/b is not a valid host");
         Files.createDirectory(net());

@@ -53,6 +53,16 @@ class DiagnosisTest {
     }
 
     @Test
+    void anOwnerKeyThatTheNodeWasNotToldOfIsShownWithWhatToDo() {
+        health.putObject("unknownOwner").put("member", "bob").put("key", "ab".repeat(32));
+
+        assertThat(diagnosis().lines())
+                .anyMatch(line ->
+                        line.startsWith("owner ") && line.contains("member bob") && line.contains("ab".repeat(32)));
+        assertThat(diagnosis().advice()).contains("somebody else controls this validator");
+    }
+
+    @Test
     void damageIsAFaultThoughBlocksBecomeFinal() {
         assertThat(diagnosis().isHealthy()).isTrue();
         health.put("healthy", false)

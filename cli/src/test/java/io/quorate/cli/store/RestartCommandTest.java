@@ -3,9 +3,16 @@ package io.quorate.cli.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.genesis.MemberFileFormat;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.members.Sender;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.cli.CommandResult;
+import io.quorate.cli.genesis.NodeKeySet;
 import io.quorate.client.TransactionBuilder;
 import io.quorate.crypto.keystore.DevelopmentKeys;
+import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.ledger.LedgerQueries;
 import io.quorate.ledger.values.KvOperation;
 import io.quorate.node.config.GenesisFile;
@@ -40,13 +47,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** chain-restart.md, More than a third is lost for good: alice's chain is restarted with bob as its only validator. */
 class RestartCommandTest {
-    private static final String BOB = validator(DevelopmentKeys.BOB);
+    private static final String BOB = " --member @bob.json";
+    private static final String EVE = " --member @eve.json";
 
     @TempDir
     private static Path directory = Path.of("");
 
     @BeforeAll
     static void runTheOldChainAndPlanTheNewOne() throws Exception {
+        writeMemberFile("bob", DevelopmentKeys.BOB);
+        writeMemberFile("eve", DevelopmentKeys.EVE);
         succeed("genesis new --development 1 --block-interval 50ms --out @old.json");
         for (String snapshot : List.of("early", "last")) {
             try (Node node = start("alice", "old.json", "old")) {
@@ -104,8 +114,8 @@ class RestartCommandTest {
     @Test
     void thePlanDoesNotDependOnTheOrderOfTheValidators() {
         String plan = "restart plan --old-chain @old.json --in @last --keep alice";
-        succeed(plan + BOB + validator(DevelopmentKeys.EVE) + " --out @one.json");
-        succeed(plan + validator(DevelopmentKeys.EVE) + BOB + " --out @other.json");
+        succeed(plan + BOB + EVE + " --out @one.json");
+        succeed(plan + EVE + BOB + " --out @other.json");
 
         assertThat(directory.resolve("one.json")).hasSameBinaryContentAs(directory.resolve("other.json"));
         assertThat(fail(plan + ",nobody --out @none.json")).contains("unknown or jailed validator");
@@ -154,13 +164,43 @@ class RestartCommandTest {
     }
 
     @Test
-    void aFirstGenesisTakesValidatorsInTheSameForm() {
-        assertThat(succeed("genesis new --development 1" + BOB + ",7")).contains("\"bob\"", "\"stake\" : 7");
+    void aMemberFileUnderAnOldNameReplacesTheOwnerKeyAndKeepsTheAccount() throws Exception {
+        writeMemberFile("alice", DevelopmentKeys.FERDIE);
+        PublicKey first = DevelopmentKeys.ALICE.account().publicKey();
+        PublicKey owner = DevelopmentKeys.FERDIE.key(KeyPurpose.OWNER).publicKey();
+        String source = " --old-chain @old.json --in @last";
+
+        assertThat(succeed("restart plan" + source + " --member @alice.json --out @rekeyed.json"))
+                .containsPattern("changed +alice")
+                .contains(owner + " replaces " + first);
+        succeed("restart apply" + source + " --chain @rekeyed.json --base-path @rekeyed");
+        try (Node node = start("ferdie", "rekeyed.json", "rekeyed")) {
+            put(node, "after");
+            Members members = new Members(node.blocks().state());
+
+            assertThat(members.ofAccount(first).orElseThrow().getOwner()).isEqualTo(Members.bytes(owner));
+            assertThat(members.sender(first)).isInstanceOf(Sender.Revoked.class);
+            assertThat(members.sender(DevelopmentKeys.FERDIE.account().publicKey())
+                            .has(Role.OPERATOR))
+                    .isTrue();
+        }
     }
 
-    private static String validator(DevelopmentKeys keys) {
-        return " --validator " + keys.id() + "=" + keys.validator().publicKey().toHex() + ","
-                + keys.account().publicKey().toHex();
+    @Test
+    void parametersAreReplacedOnlyByThoseWhoPassThem() {
+        String source = " --old-chain @old.json --in @last";
+        String apply = "restart apply" + source + " --chain @slower.json --base-path @slower";
+        succeed("restart plan" + source + " --keep alice --epoch-duration 7m --out @slower.json");
+
+        assertThat(fail(apply)).contains("it has other parameters");
+        assertThat(succeed(apply + " --epoch-duration 7m")).contains("block interval 50ms, epoch 7m");
+    }
+
+    private static void writeMemberFile(String name, DevelopmentKeys keys) throws IOException {
+        Files.write(
+                directory.resolve(name + ".json"),
+                MemberFileFormat.write(new NodeKeySet(keys.account(), keys.node(), Optional.of(keys.validator()))
+                        .memberFile(name, keys.key(KeyPurpose.OWNER), List.of())));
     }
 
     private static Node start(String key, String chain, String base) {

@@ -12,7 +12,9 @@ public enum KeyPurpose {
     /** Signs the transactions of a node and its operator, such as the requests of a validator about itself. */
     ACCOUNT,
     /** Signs an instance's transactions. */
-    INSTANCE;
+    INSTANCE,
+    /** Signs a member's requests, such as the approval of a proposal. Kept offline: no node needs it. */
+    OWNER;
 
     /** The word in files and on the command line: for example {@code node}. */
     public String id() {

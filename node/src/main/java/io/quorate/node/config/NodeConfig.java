@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.keystore.KeyPurpose;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.node.p2p.discovery.PeerRecord;
 import io.quorate.node.p2p.identity.Multiaddr;
 import io.quorate.protocol.receipt.Pin;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The complete configuration of a node. The values are checked against each other, but files may be missing and ports
@@ -39,6 +41,8 @@ public record NodeConfig(
         Rpc rpc,
         Metrics metrics,
         LogConfig log) {
+    /** An Ed25519 key, or the address of a longer one. */
+    private static final Pattern OWNER_ADDRESS = Pattern.compile("\\p{XDigit}{64}(\\p{XDigit}{4})?");
 
     /**
      * The node's identity.
@@ -48,9 +52,14 @@ public record NodeConfig(
      *     keystore under the base path
      * @param validator whether the node votes
      * @param passphraseFile has the keystore's passphrase in its first line
+     * @param owners the addresses of the owner keys that may control this node's validator
      */
     public record Identity(
-            String name, Optional<DevelopmentKeys> development, boolean validator, Optional<Path> passphraseFile) {}
+            String name,
+            Optional<DevelopmentKeys> development,
+            boolean validator,
+            Optional<Path> passphraseFile,
+            List<PublicKey> owners) {}
 
     /**
      * The node's data directory.
@@ -274,7 +283,21 @@ public record NodeConfig(
         if (name.length() > 64) {
             problems.add(settings.origin(Setting.NAME) + ": a name has at most 64 characters");
         }
-        return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE));
+        return new Identity(name, keys, validator, settings.find(Setting.PASSPHRASE_FILE), owners(settings, problems));
+    }
+
+    private static List<PublicKey> owners(Settings settings, List<String> problems) {
+        List<PublicKey> owners = new ArrayList<>();
+        for (String text : settings.get(Setting.OWNER)) {
+            if (OWNER_ADDRESS.matcher(text).matches()) {
+                owners.add(PublicKey.fromHex(text));
+            } else {
+                problems.add(
+                        settings.origin(Setting.OWNER)
+                                + ": expected the public owner key that quorate member new printed, 64 or 68 hexadecimal digits");
+            }
+        }
+        return List.copyOf(owners);
     }
 
     /** An operator who joined with a key of their own must not vote as alice. */

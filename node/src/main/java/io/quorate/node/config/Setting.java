@@ -38,6 +38,10 @@ public record Setting<T>(
             SettingTypes.DEVELOPMENT_KEY,
             "Public development keys for node and validator; on the command line, --alice and so on.");
     static final Setting<Boolean> VALIDATOR = flag("validator", "Run as a validator instead of a full node.");
+    static final Setting<List<String>> OWNER = list(
+            "owner",
+            "KEY[,KEY...]",
+            "The public owner key of this validator's member. The node warns if the chain names another.");
     static final Setting<String> NAME =
             of("name", "NAME", SettingTypes.TEXT, "The node's display name, in logs and to peers.");
     static final Setting<Path> BASE_PATH =

@@ -25,6 +25,7 @@ public final class HealthMonitor {
     private final ValidatorActivity activity;
     private final VotingKeys keys;
     private final Supplier<Optional<ValidatorAccount.Keys>> registeredKeys;
+    private final Supplier<Optional<UnknownOwner>> unknownOwner;
     private final Supplier<DiskHealth> disk;
     private final long timeoutNanos;
     private final LongSupplier nanos;
@@ -58,6 +59,7 @@ public final class HealthMonitor {
             ValidatorActivity activity,
             VotingKeys keys,
             Supplier<Optional<ValidatorAccount.Keys>> registeredKeys,
+            Supplier<Optional<UnknownOwner>> unknownOwner,
             Supplier<DiskHealth> disk,
             Duration blockInterval,
             LongSupplier nanos,
@@ -65,6 +67,7 @@ public final class HealthMonitor {
         this.activity = activity;
         this.keys = keys;
         this.registeredKeys = registeredKeys;
+        this.unknownOwner = unknownOwner;
         this.disk = disk;
         this.timeoutNanos = Progress.stallTimeout(blockInterval).toNanos();
         this.nanos = nanos;
@@ -131,8 +134,20 @@ public final class HealthMonitor {
         };
         missingKey = findMissingKey(replica, peers);
         NodeSigning signing = missingKey.isPresent() ? NodeSigning.WRONG_KEY : NodeSigning.of(replica.signing());
+        // An old state may name an owner key that has been replaced since.
+        Optional<UnknownOwner> owner = replica.syncTarget().isPresent() ? Optional.empty() : unknownOwner.get();
         return new NodeHealth(
-                replica, peers, progress, reason, overdue, signing, missingKey, clockOffset, validators, diskHealth);
+                replica,
+                peers,
+                progress,
+                reason,
+                overdue,
+                signing,
+                missingKey,
+                owner,
+                clockOffset,
+                validators,
+                diskHealth);
     }
 
     private Progress classify(ReplicaSnapshot replica, boolean peersAhead, long now) {

@@ -2,10 +2,12 @@ package io.quorate.node.log;
 
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.NodeSigning;
+import io.quorate.node.health.UnknownOwner;
 import io.quorate.node.health.ValidatorHealth;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,6 +26,7 @@ public final class HealthLog {
     private final Map<String, Long> skewLoggedNanos = new TreeMap<>();
     private long stallLoggedNanos;
     private NodeSigning signing = NodeSigning.NO_VALIDATOR;
+    private Optional<UnknownOwner> loggedOwner = Optional.empty();
     private Set<String> flooding = Set.of();
 
     /** Paces repeated warnings by a monotonic clock. */
@@ -42,6 +45,12 @@ public final class HealthLog {
         if (health.signing() != signing) {
             signingChanged(health.signing());
         }
+        health.unknownOwner()
+                .filter(owner -> !loggedOwner.equals(Optional.of(owner)))
+                .ifPresent(owner -> {
+                    loggedOwner = Optional.of(owner);
+                    NODE.warn("{}; {}", owner.problem(), owner.remedy());
+                });
         skewLoggedNanos.values().removeIf(at -> now - at >= SKEW_REPEAT_NANOS);
         health.clockSkew().ifPresent(skew -> logSkew("this machine's clock", skew, now));
         Set<String> before = flooding;

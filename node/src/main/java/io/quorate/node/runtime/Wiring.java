@@ -4,8 +4,10 @@ import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.Chain;
 import io.quorate.chain.ChainQueries;
 import io.quorate.chain.staking.ValidatorAccount;
+import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.SignatureSchemes;
+import io.quorate.crypto.signature.Signer;
 import io.quorate.node.config.Chains;
 import io.quorate.node.config.NodeConfig;
 import io.quorate.node.config.NodeKeys;
@@ -14,6 +16,7 @@ import io.quorate.node.health.HealthMonitor;
 import io.quorate.node.health.NodeHealth;
 import io.quorate.node.health.Progress;
 import io.quorate.node.health.RecentObserver;
+import io.quorate.node.health.UnknownOwner;
 import io.quorate.node.health.ValidatorActivity;
 import io.quorate.node.health.ValidatorNames;
 import io.quorate.node.limits.DiskReserve;
@@ -69,6 +72,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates the parts of a node and connects them. Each part gets those that were created before it. The network and the
@@ -180,12 +184,21 @@ final class Wiring {
                 Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
                 unverified,
                 System::nanoTime));
+        // On a development chain the node's own account key may be the owner.
+        List<PublicKey> owners = Stream.concat(
+                        config.identity().owners().stream(),
+                        Stream.of(keys.account().publicKey().address()))
+                .toList();
         this.health = new HealthMonitor(
                 activity,
                 keys.validator(),
                 () -> new ChainQueries(store.state())
                         .validator(keys.account().publicKey().address())
                         .flatMap(ValidatorAccount::keys),
+                () -> UnknownOwner.find(
+                        store.state(),
+                        keys.validator().held().stream().map(Signer::publicKey).toList(),
+                        owners),
                 diskMonitor::health,
                 genesis.blockInterval(),
                 System::nanoTime,

@@ -2,6 +2,9 @@ package io.quorate.node.snapshot;
 
 import io.quorate.api.module.LoadedChain;
 import io.quorate.chain.ChainQueries;
+import io.quorate.chain.governance.Configuration;
+import io.quorate.chain.members.Members;
+import io.quorate.chain.proto.MembersProto.Member;
 import io.quorate.chain.snapshot.ChainSnapshots;
 import io.quorate.chain.snapshot.RestartState;
 import io.quorate.chain.state.StateTree;
@@ -14,6 +17,7 @@ import io.quorate.protocol.sync.SnapshotVerifier;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.rocks.RocksLimits;
@@ -38,15 +42,13 @@ public final class ChainRestart implements AutoCloseable {
     /** An interrupted restart starts over, so no progress is recorded. */
     private static final byte[] NO_PROGRESS = {};
 
-    private final LoadedChain oldChain;
     private final Genesis old;
     private final Path scratch;
     private final BasePath oldBase;
     private final RocksBlockStore oldStore;
 
-    private ChainRestart(LoadedChain oldChain, Path scratch, BasePath oldBase) {
-        this.oldChain = oldChain;
-        this.old = oldChain.genesis();
+    private ChainRestart(Genesis old, Path scratch, BasePath oldBase) {
+        this.old = old;
         this.scratch = scratch;
         this.oldBase = oldBase;
         this.oldStore = Stores.open(oldBase, old, RocksLimits.SMALL);
@@ -63,7 +65,7 @@ public final class ChainRestart implements AutoCloseable {
         BasePath base = BasePath.open(scratch.resolve("old"));
         try {
             SnapshotFile.restore(snapshot, chain, verifier, base);
-            return new ChainRestart(chain, scratch, base);
+            return new ChainRestart(chain.genesis(), scratch, base);
         } catch (IOException | RuntimeException e) {
             base.close();
             throw e;
@@ -82,34 +84,68 @@ public final class ChainRestart implements AutoCloseable {
                 .map(validator -> queries.validatorOf(validator.key()).orElseThrow())
                 .filter(account -> !account.status().isJailed())
                 .map(account -> new Genesis.Member(
-                        account.name(), account.keys().orElseThrow().forNextSet(), account.account(), account.stake()))
+                        members()
+                                .ofAccount(account.account())
+                                .map(Member::getName)
+                                .orElse(account.name()),
+                        account.keys().orElseThrow().forNextSet(),
+                        account.account(),
+                        account.stake()))
                 .toList();
     }
 
+    /** The members of the old chain. */
+    public Members members() {
+        return new Members(oldStore.state());
+    }
+
+    /** The parameters in force on the old chain. */
+    public Parameters parameters() {
+        return new Configuration(old, oldStore.state()).parameters();
+    }
+
     /**
-     * The new genesis file. It depends only on the old genesis, the last block and the validators, in any order.
+     * The new genesis file. It depends only on the old genesis, the last block, the parameters and the validators, in any order.
      *
      * @throws OperatorException if no genesis may have these validators
      */
-    public byte[] plan(List<Genesis.Member> members) {
-        List<Genesis.Member> sorted = members.stream()
+    public byte[] plan(List<Genesis.Member> validators, Parameters parameters) {
+        List<Genesis.Member> sorted = validators.stream()
+                .map(this::withFirstAccount)
                 .sorted(Comparator.comparing(Genesis.Member::name))
                 .toList();
-        Genesis draft =
-                GenesisFile.parse(GenesisFile.write(successor(old.chain(), sorted, Hash.ZERO)), "the new genesis");
+        Genesis draft = GenesisFile.parse(
+                GenesisFile.write(successor(old.chain(), sorted, parameters, Hash.ZERO)), "the new genesis");
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = StoreRestorer.open(base, draft.chain())) {
-            return GenesisFile.write(successor(draft.chain(), sorted, inherit(draft, restorer)));
+            return GenesisFile.write(successor(draft.chain(), sorted, parameters, inherit(draft, restorer)));
         }
+    }
+
+    /** A member's account stays its first owner key, whichever its member file has. */
+    private Genesis.Member withFirstAccount(Genesis.Member validator) {
+        return members()
+                .find(validator.name())
+                .filter(member -> validator.file().isPresent())
+                .map(member -> new Genesis.Member(
+                        validator.name(),
+                        validator.consensusKey(),
+                        Members.key(member.getAccount()),
+                        validator.stake(),
+                        validator.file()))
+                .orElse(validator);
     }
 
     /**
      * Checks that a genesis follows from the old chain, and makes its first state the store of a base path.
      *
+     * @param chain the new chain
+     * @param parameters those that the operator expects it to have
      * @param target has no store, and is on the file system of the scratch directory
      * @throws OperatorException if the genesis does not follow
      */
-    public void apply(Genesis genesis, BasePath target) throws IOException {
+    public void apply(LoadedChain chain, Parameters parameters, BasePath target) throws IOException {
+        Genesis genesis = chain.genesis();
         Genesis.Restart restart = genesis.restart().orElseThrow();
         if (!restart.block().equals(last().id())) {
             throw OperatorException.failure("the new genesis follows block " + restart.height() + " (" + restart.block()
@@ -118,13 +154,16 @@ public final class ChainRestart implements AutoCloseable {
         }
         try (BasePath base = BasePath.open(scratch.resolve("new"));
                 StoreRestorer restorer = StoreRestorer.open(base, genesis.chain())) {
-            if (!genesis.equals(successor(genesis.chain(), genesis.members(), inherit(genesis, restorer)))) {
+            if (!genesis.equals(
+                    successor(genesis.chain(), genesis.members(), parameters, inherit(genesis, restorer)))) {
                 throw OperatorException.failure(
-                        "the new genesis does not match the state or the rules of the old chain: do not use it, and "
-                                + "create it yourself with quorate restart plan");
+                        "the new genesis does not match the state or the rules of the old chain: "
+                                + (genesis.parameters().equals(parameters)
+                                        ? "do not use it, and create it yourself with quorate restart plan"
+                                        : "it has other parameters (see quorate genesis show); if you agreed to them, pass the same options as to quorate restart plan"));
             }
             new ChainSnapshots().derive(restorer, NO_PROGRESS);
-            BlockStore.Commit first = oldChain.restartedAs(genesis).genesisBlock();
+            BlockStore.Commit first = chain.genesisBlock();
             restorer.seal(new Beginning(first, first.block(), first.next().orElseThrow(), List.of()));
             new StagingDirectory(base, genesis.chain()).install();
             target.create();
@@ -135,19 +174,32 @@ public final class ChainRestart implements AutoCloseable {
         }
     }
 
-    private Genesis successor(ChainId chain, List<Genesis.Member> members, Hash root) {
+    private Genesis successor(ChainId chain, List<Genesis.Member> members, Parameters parameters, Hash root) {
         BlockHeader last = last();
-        return old.restarted(
-                chain, last.time(), members, new Genesis.Restart(old.chain(), last.height(), last.id(), root));
+        Configuration inForce = new Configuration(old, oldStore.state());
+        if (inForce.protocolVersion() > Configuration.PROTOCOL_VERSION) {
+            throw OperatorException.failure("the old chain has protocol version " + inForce.protocolVersion()
+                    + ": restart it with a release of Quorate that has this version");
+        }
+        return old.withModules(inForce.modules())
+                .restarted(
+                        chain,
+                        last.time(),
+                        members,
+                        parameters,
+                        new Genesis.Restart(old.chain(), last.height(), last.id(), root));
     }
 
     /** Writes the proven entries of the new state and their tree, and returns its root. */
     private Hash inherit(Genesis genesis, StoreRestorer restorer) {
-        restorer.put(RestartState.begin(genesis), NO_PROGRESS);
         try (StateView view = oldStore.snapshot()) {
             ChainSnapshots.forProven(
                     view, batch -> restorer.put(RestartState.inherit(restorer.state(), batch), NO_PROGRESS));
         }
+        restorer.put(
+                OperatorException.check(
+                        "the new genesis: ", () -> RestartState.seatValidators(restorer.state(), genesis)),
+                NO_PROGRESS);
         return StateTree.root(restorer.state());
     }
 

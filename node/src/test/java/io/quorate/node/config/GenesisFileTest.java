@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.genesis.GenesisFormat;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
 import io.quorate.crypto.hash.Sha256;
+import io.quorate.crypto.keystore.DevelopmentKeys;
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.SignatureSchemes;
 import io.quorate.ledger.proto.QuorumProto;
@@ -16,6 +20,7 @@ import io.quorate.protocol.types.VotingPower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,7 +65,7 @@ class GenesisFileTest {
     @Test
     void theChainIdIsTheTaggedHashOfTheCanonicalContent() {
         String canonical =
-                ("{'format':'quorate-genesis-1','name':'dev','development':true,'time':'2025-01-01T00:00:00Z',"
+                ("{'format':'quorate-genesis-1','name':'dev','development':true,'access':'open','time':'2025-01-01T00:00:00Z',"
                                 + "'scheme':'ed25519','delta':'250ms','blockInterval':'1000ms','epochDuration':'20000ms',"
                                 + "'maxBlockBytes':1048576,'maxBlockTransactions':5000,'maxBlockOperations':10000,"
                                 + "'validators':[{'name':'alice',"
@@ -266,6 +271,50 @@ class GenesisFileTest {
         for (String count : List.of("0", "65536")) {
             refuses(LOCAL.replace("5000", count), "maxBlockTransactions: must be between 1 and 65535");
         }
+    }
+
+    @Test
+    void anEpochLastsAtMostADay() {
+        assertThat(parse(LOCAL.replace("\"20s\"", "\"24h\"")).epochDuration()).hasHours(24);
+        refuses(LOCAL.replace("\"20s\"", "\"25h\""), "epochDuration: \"25h\" must be between 1s and 24h");
+    }
+
+    private static String founded(MemberFile... files) {
+        return new String(TestFounders.genesis(files), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void memberFilesAreWrittenAndReadTheSameAndArePartOfTheChainId() {
+        MemberFile file = TestFounders.file("a");
+        Genesis genesis = parse(founded(file));
+
+        assertThat(MemberFiles.of(genesis.members().get(0))).contains(file);
+        assertThat(GenesisFile.parse(GenesisFile.write(genesis), "it")).isEqualTo(genesis);
+        assertThat(parse(founded(TestFounders.file("a", Map.of(Role.NODE, TestFounders.key("x", Role.NODE)))))
+                        .chain())
+                .isNotEqualTo(genesis.chain());
+    }
+
+    @Test
+    void eachKeyOfAMemberFileIsSecretAndHasOneMember() {
+        refuses(
+                founded(
+                        TestFounders.file("a"),
+                        TestFounders.file("b", Map.of(Role.NODE, TestFounders.key("a", Role.OPERATOR)))),
+                "validators[1].file: its node key is also another founder's");
+        refuses(
+                founded(TestFounders.file(
+                        "a", Map.of(Role.OPERATOR, DevelopmentKeys.EVE.account().signer()))),
+                "validators[0].file: its operator key is a public development key");
+        refuses(founded(TestFounders.file("a")).replaceFirst("\"a\"", "\"b\""), "is the file of another member, a");
+    }
+
+    @Test
+    void onlyAnOpenChainHasAllotments() {
+        refuses(
+                withStaking("{ \"allotments\" : [ { \"accountKey\" : \"" + account("x") + "\", \"stake\" : 7 } ] }")
+                        .replace("\"open\"", "\"members\""),
+                "only an open chain has allotments");
     }
 
     @Test

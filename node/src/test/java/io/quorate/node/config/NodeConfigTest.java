@@ -4,17 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.crypto.keystore.DevelopmentKeys;
-import io.quorate.crypto.keystore.KeyEntry;
-import io.quorate.crypto.keystore.KeyPurpose;
-import io.quorate.crypto.signature.SignatureSchemes;
-import io.quorate.ledger.Ledger;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
-import io.quorate.protocol.types.VotingPower;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,30 +22,17 @@ class NodeConfigTest {
         return NodeConfig.of(Settings.of(Optional.empty(), Map.of(), options), Map.of("XDG_DATA_HOME", "/data"));
     }
 
-    /** A genesis file that is not for development, with one validator whose private keys are discarded. */
     private Path productionChain() throws IOException {
-        Genesis local = Chains.load("local");
-        SecureRandom random = new SecureRandom();
-        Genesis.Member member = new Genesis.Member(
-                "secret",
-                KeyEntry.generate(KeyPurpose.VALIDATOR, SignatureSchemes.ed25519(), random)
-                        .publicKey(),
-                KeyEntry.generate(KeyPurpose.INSTANCE, SignatureSchemes.ed25519(), random)
-                        .publicKey(),
-                new VotingPower(1));
-        Genesis genesis = new Genesis(
-                        local.chain(),
-                        "production",
-                        false,
-                        local.time(),
-                        local.scheme(),
-                        local.delta(),
-                        local.blockInterval(),
-                        local.epochDuration(),
-                        local.limits(),
-                        List.of(member))
-                .withModules(Ledger.SPECS);
-        return Files.write(directory.resolve("production.json"), GenesisFile.write(genesis));
+        return Files.write(directory.resolve("production.json"), TestFounders.genesis(TestFounders.file("secret")));
+    }
+
+    @Test
+    void anOwnerKeyIsAnAddressInHex() {
+        assertThat(config(Map.of("owner", "ab".repeat(32) + "," + "cd".repeat(34)))
+                        .identity()
+                        .owners())
+                .hasSize(2);
+        assertThatThrownBy(() -> config(Map.of("owner", "owner.json"))).hasMessageContaining("hexadecimal digits");
     }
 
     @Test

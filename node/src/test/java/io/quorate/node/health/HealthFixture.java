@@ -24,6 +24,7 @@ final class HealthFixture {
     final HealthMonitor monitor;
     DiskHealth disk = DiskHealth.GOOD;
     Optional<PublicKey> registered = Optional.empty();
+    Optional<UnknownOwner> unknownOwner = Optional.empty();
     private final HealthLog log;
 
     HealthFixture(VotingKeys keys, Duration blockInterval, LongSupplier nanos, LongSupplier millis) {
@@ -35,6 +36,7 @@ final class HealthFixture {
                 activity,
                 keys,
                 () -> registered.map(key -> new ValidatorAccount.Keys(key, Optional.empty())),
+                () -> unknownOwner,
                 () -> disk,
                 blockInterval,
                 nanos,

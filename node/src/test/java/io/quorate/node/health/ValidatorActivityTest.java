@@ -163,6 +163,7 @@ class ValidatorActivityTest {
                     false,
                     NodeSigning.SIGNING,
                     Optional.empty(),
+                    Optional.empty(),
                     Duration.ZERO,
                     assess(current),
                     DiskHealth.GOOD));

@@ -549,6 +549,7 @@ public final class FakeNode implements NodeService, BlockStore {
                 unhealthy.isPresent(),
                 signing,
                 Optional.empty(),
+                Optional.empty(),
                 ownClock,
                 validators,
                 DiskHealth.GOOD);

@@ -187,25 +187,26 @@ public record Genesis(
     }
 
     /**
-     * The chain that follows this one after a restart. It has the same rules, and only its validators have stake.
+     * The chain that follows this one after a restart. Only its validators have stake.
      *
      * @param last the time of this chain's last block, so that no deadline that has passed comes again
+     * @param first the parameters of its first epoch
      */
-    public Genesis restarted(ChainId id, BlockTime last, List<Member> validators, Restart origin) {
+    public Genesis restarted(ChainId id, BlockTime last, List<Member> validators, Parameters first, Restart origin) {
         return new Genesis(
                 id,
                 name,
                 development,
                 last,
                 scheme,
-                delta,
-                blockInterval,
-                epochDuration,
-                limits,
+                first.delta(),
+                first.blockInterval(),
+                first.epochDuration(),
+                first.limits(),
                 validators,
                 new Staking(
-                        staking.equivocationPenalty(),
-                        staking.invalidProposalPenalty(),
+                        first.equivocationPenalty(),
+                        first.invalidProposalPenalty(),
                         staking.reputation(),
                         staking.age(),
                         List.of()),

@@ -1,0 +1,124 @@
+package io.quorate.cli.genesis;
+
+import io.quorate.node.config.OperatorException;
+import io.quorate.node.p2p.identity.Multiaddr;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options that say where the nodes of a test network listen. */
+final class EndpointOptions {
+    static final int PORT = 30_333;
+    static final int RPC_PORT = 9_944;
+    static final int PROMETHEUS_PORT = 9_615;
+
+    private static final int MAX_PORT = 65_535;
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "HOST",
+            description = "Address or host name of each validator, or one for all. Default: the service names in the"
+                    + " compose file.")
+    private List<String> hosts = List.of();
+
+    @Option(
+            names = "--ports",
+            split = ",",
+            paramLabel = "PORT",
+            description = "Peer port of each validator, or a first one, which counts up among the validators of one"
+                    + " host. Default: " + PORT + ".")
+    private List<Integer> ports = List.of(PORT);
+
+    @Option(
+            names = "--rpc-ports",
+            split = ",",
+            paramLabel = "PORT",
+            description = "The same for RPC. Default: " + RPC_PORT + ".")
+    private List<Integer> rpcPorts = List.of(RPC_PORT);
+
+    @Option(
+            names = "--prometheus-ports",
+            split = ",",
+            paramLabel = "PORT",
+            description = "The same for metrics. Default: the first free port from " + PROMETHEUS_PORT + " on.")
+    private List<Integer> prometheusPorts = List.of();
+
+    /** Where one node listens. */
+    record Endpoint(Multiaddr peers, int rpcPort, Optional<Integer> prometheusPort) {
+        /** The node's settings, in TOML. Defaults are left out. */
+        String settings() {
+            boolean loopback =
+                    peers.ipAddress().filter(InetAddress::isLoopbackAddress).isPresent();
+            return (loopback ? "listen-addr = \"" + peers.host() + "\"\n" : "")
+                    + (peers.port() == PORT ? "" : "port = " + peers.port() + "\n")
+                    + (rpcPort == RPC_PORT ? "" : "rpc-port = " + rpcPort + "\n")
+                    + prometheusPort
+                            .map(port -> "prometheus-port = " + port + "\n")
+                            .orElse("");
+        }
+    }
+
+    /** One endpoint for each of these names, which are also the default hosts. */
+    List<Endpoint> endpoints(List<String> names) {
+        int count = names.size();
+        List<String> all =
+                hosts.isEmpty() ? names : hosts.size() == 1 ? Collections.nCopies(count, hosts.get(0)) : hosts;
+        requireOneEach("--hosts", all, count);
+        Set<String> taken = new HashSet<>();
+        List<Integer> peers = assign("--ports", ports, all, taken);
+        List<Integer> rpc = assign("--rpc-ports", rpcPorts, all, taken);
+        Optional<List<Integer>> metrics = prometheusPorts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(assign("--prometheus-ports", prometheusPorts, all, taken));
+        List<Endpoint> endpoints = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int index = i;
+            endpoints.add(
+                    new Endpoint(address(all.get(i), peers.get(i)), rpc.get(i), metrics.map(list -> list.get(index))));
+        }
+        return endpoints;
+    }
+
+    private static List<Integer> assign(String option, List<Integer> given, List<String> hosts, Set<String> taken) {
+        if (given.size() > 1) {
+            requireOneEach(option, given, hosts.size());
+        }
+        List<Integer> assigned = new ArrayList<>();
+        for (int i = 0; i < hosts.size(); i++) {
+            String host = hosts.get(i);
+            int port =
+                    given.size() > 1 ? given.get(i) : given.get(0) + Collections.frequency(hosts.subList(0, i), host);
+            if (port < 1 || port > MAX_PORT) {
+                throw OperatorException.usage(option + ": port " + port + " is not between 1 and " + MAX_PORT);
+            }
+            if (!taken.add(host + " " + port)) {
+                throw OperatorException.usage(
+                        option + ": port " + port + " is used twice on " + host + ": choose another");
+            }
+            assigned.add(port);
+        }
+        return assigned;
+    }
+
+    private static void requireOneEach(String option, List<?> values, int count) {
+        if (values.size() != count) {
+            throw OperatorException.usage(option + " lists " + values.size() + " values for " + count
+                    + " validators: specify one, or one per validator");
+        }
+    }
+
+    private static Multiaddr address(String host, int port) {
+        Multiaddr.Protocol protocol = host.contains(":")
+                ? Multiaddr.Protocol.IP6
+                : host.matches("[0-9.]+") ? Multiaddr.Protocol.IP4 : Multiaddr.Protocol.DNS4;
+        return OperatorException.check(
+                "--hosts: " + host + " is not a valid host: ",
+                () -> new Multiaddr(protocol, host, port, Optional.empty()));
+    }
+}

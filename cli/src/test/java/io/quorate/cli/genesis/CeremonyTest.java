@@ -1,0 +1,199 @@
+package io.quorate.cli.genesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorate.api.json.Json;
+import io.quorate.chain.members.MemberFiles;
+import io.quorate.chain.proto.MembersProto.MemberFile;
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.cli.CommandResult;
+import io.quorate.cli.options.MemberFileOption;
+import io.quorate.crypto.keystore.Keystore;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.p2p.identity.PeerIds;
+import io.quorate.protocol.types.Access;
+import io.quorate.protocol.types.Genesis;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** members.md, Genesis ceremony. Organisation b assembles genesis, and would like to take the seat of a. */
+class CeremonyTest {
+    @TempDir
+    private static Path directory = Path.of("");
+
+    @BeforeAll
+    static void holdTheCeremony() {
+        for (String name : List.of("a", "b")) {
+            succeed(memberNew(name, name) + " --address /dns4/" + name + ".example/tcp/30333");
+        }
+        succeed("genesis new --name mine --member @a.json --member @b.json=300 --out @genesis.json");
+    }
+
+    private static String memberNew(String name, String files) {
+        return "member new --no-passphrase --name " + name
+                + " --owner-key @X-owner/owner.json --base-path @X --out @X.json".replace("X", files);
+    }
+
+    @Test
+    void aFounderSeesThatItsEntryIsUnchangedAndWhatAllAgreeOn() {
+        Genesis genesis = GenesisFile.read(directory.resolve("genesis.json"));
+
+        assertThat(genesis.access()).isEqualTo(Access.MEMBERS);
+        assertThat(succeed("genesis verify @genesis.json --member @a.json"))
+                .contains("The entry of a is unchanged", genesis.chain().toString(), "block interval 1s, epoch 1h")
+                .containsPattern("validator +a +stake 100 +25.0%")
+                .containsPattern("validator +b +stake 300 +75.0%")
+                .contains("owner = [\"" + MemberFiles.owner(file("a")) + "\"]")
+                .contains("/dns4/b.example/tcp/30333/p2p/"
+                        + PeerIds.of(MemberFiles.keys(file("b"), Role.NODE).get(0)));
+    }
+
+    @Test
+    void theOwnerKeyIsNotAmongTheNodesKeys() {
+        Keystore keystore = Keystore.open(directory.resolve("a/keystore"));
+
+        assertThat(keystore.list()).containsExactly("account", "node", "validator");
+        assertThat(MemberFiles.keys(file("a"), Role.OPERATOR))
+                .containsExactly(keystore.describe("account").orElseThrow().publicKey());
+        assertThat(fail(memberNew("c", "inside").replace("inside-owner", "inside/keystore")))
+                .contains("inside the base path");
+        assertThat(fail(memberNew("c", "reuse").replace("reuse-owner/owner", "a/keystore/account")))
+                .contains("each role needs a key of its own");
+    }
+
+    @Test
+    void theAssemblerCannotPutItsOwnKeyBesideAnothersValidator() throws IOException {
+        succeed(memberNew("a", "thief"));
+        JsonNode thief = Json.read(Files.readAllBytes(directory.resolve("thief.json")));
+        String account = thief.at("/keys/0/key").asText();
+
+        assertThat(forged(entry -> entry.put("accountKey", account))).contains("its owner key is not this accountKey");
+        assertThat(forged(entry -> entry.put("accountKey", account).remove("file")))
+                .contains("only a development chain has founders without a member file");
+        assertThat(forged(entry -> entry.put("accountKey", account).set("file", thief)))
+                .contains("does not have this consensusKey");
+        assertThat(forged(entry ->
+                        entry.put("accountKey", account).withArray("/file/keys").set(0, thief.at("/keys/0"))))
+                .contains("has not signed this member file");
+    }
+
+    /** Nodes accept such a genesis, as all its signatures are valid. */
+    @Test
+    void anEntryWithOtherKeysOrNoneIsFoundByItsFounder() {
+        succeed(memberNew("a", "double"));
+        succeed("genesis new --member @double.json --member @b.json --out @doubled.json");
+        succeed("genesis new --member @b.json --out @alone.json");
+
+        assertThat(fail("genesis verify @doubled.json --member @a.json"))
+                .contains("do not use", MemberFiles.owner(file("double")).toHex());
+        assertThat(fail("genesis verify @alone.json --member @a.json")).contains("has no founder a");
+    }
+
+    @Test
+    void kindsOfGenesisThatNeedNoMemberFilesDoNotPassAsACeremony() throws IOException {
+        String account = MemberFiles.keys(file("b"), Role.CONSENSUS).get(0).toHex();
+        ObjectNode development = genesis().put("development", true);
+        development.withObject("/validators/0").put("accountKey", account).remove("file");
+        ObjectNode restarted = genesis();
+        restarted.withObject("/validators/0").put("accountKey", account);
+        String hash = "00".repeat(32);
+        restarted
+                .putObject("restart")
+                .put("chain", hash)
+                .put("height", 1)
+                .put("block", hash)
+                .put("stateRoot", hash);
+
+        assertThat(verify(development)).contains("the entry of a", account);
+        assertThat(verify(restarted)).contains("is of a restarted chain");
+    }
+
+    @Test
+    void aChangedMemberFileIsRefused() throws IOException {
+        Files.writeString(
+                directory.resolve("moved.json"),
+                Files.readString(directory.resolve("a.json")).replace("a.example", "b.example"));
+
+        assertThat(fail("genesis new --member @moved.json")).contains("has not signed this member file");
+        assertThat(fail("genesis new --member @genesis.json")).contains("member file", "keys: is missing");
+    }
+
+    @Test
+    void aMemberWithoutAValidatorHasNoConsensusKeyAndIsNoFounder() {
+        succeed(memberNew("auditor", "auditor") + " --no-validator");
+
+        assertThat(MemberFiles.keys(file("auditor"), Role.CONSENSUS)).isEmpty();
+        assertThat(fail("genesis new --member @auditor.json")).contains("admit it later, by a proposal");
+    }
+
+    @Test
+    void onlyADevelopmentChainMayBeOpen() {
+        assertThat(fail("genesis new --member @a.json --access open")).contains("only a development chain may be open");
+        assertThat(succeed("genesis new --development 1 --access members")).contains("\"access\" : \"members\"");
+        assertThat(succeed("genesis new --development 1 --member @a.json=7")).contains("\"open\"", "\"stake\" : 7");
+    }
+
+    @Test
+    void theCeremonyWorksWithLongKeys() {
+        String scheme = " --scheme ed25519+ml-dsa-65";
+        succeed(memberNew("long", "long") + scheme);
+        succeed("genesis new --member @long.json --out @long-genesis.json" + scheme);
+
+        assertThat(succeed("genesis verify @long-genesis.json --member @long.json"))
+                .contains("is unchanged");
+        assertThat(fail("genesis new --member @long.json")).contains("not made for the chain's scheme, ed25519");
+        assertThat(fail(memberNew("a", "a").replace("@a.json", "@unfit.json") + scheme))
+                .contains("do not fit");
+    }
+
+    private static MemberFile file(String name) {
+        return MemberFileOption.read(directory.resolve(name + ".json"));
+    }
+
+    private static ObjectNode genesis() throws IOException {
+        return (ObjectNode) Json.read(Files.readAllBytes(directory.resolve("genesis.json")));
+    }
+
+    /** Why genesis is refused with a changed entry of a, by its founder and by every node. */
+    private static String forged(Consumer<ObjectNode> change) throws IOException {
+        ObjectNode genesis = genesis();
+        change.accept(genesis.withObject("/validators/0"));
+        String refusal = verify(genesis);
+        assertThat(fail("node --tmp --chain @forged.json")).isEqualTo(refusal);
+        return refusal;
+    }
+
+    private static String verify(ObjectNode genesis) throws IOException {
+        Files.writeString(directory.resolve("forged.json"), genesis.toString());
+        return fail("genesis verify @forged.json --member @a.json");
+    }
+
+    /** Runs a command line, in which an at sign begins the name of a file. */
+    private static CommandResult run(String line) {
+        return CommandResult.of(Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("@", directory + "/"))
+                .toArray(String[]::new));
+    }
+
+    private static String succeed(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isZero();
+        return result.out();
+    }
+
+    private static String fail(String line) {
+        CommandResult result = run(line);
+        assertThat(result.status()).as("%s: %s", line, result).isPositive();
+        assertThat(result.err()).hasLineCount(1);
+        return result.err();
+    }
+}

@@ -1,0 +1,60 @@
+package io.quorate.node.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.chain.proto.MembersProto.Role;
+import io.quorate.chain.staking.StakingRules;
+import io.quorate.crypto.signature.PublicKey;
+import io.quorate.node.config.GenesisFile;
+import io.quorate.node.config.TestFounders;
+import io.quorate.node.rpc.LogCapture;
+import io.quorate.protocol.port.ReadableState;
+import io.quorate.protocol.port.VotingKeys;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** members.md, Genesis ceremony: a node warns if its consensus key stands beside an owner key that it was not told of. */
+class UnknownOwnerTest {
+    private static final PublicKey OWNER = TestFounders.key("a", Role.OWNER).publicKey();
+    private static final ReadableState STATE = StakingRules.firstEntries(
+            GenesisFile.parse(TestFounders.genesis(TestFounders.file("a"), TestFounders.file("b")), "it"));
+
+    private static Optional<UnknownOwner> find(String holder, PublicKey... known) {
+        return UnknownOwner.find(
+                STATE, List.of(TestFounders.key(holder, Role.CONSENSUS).publicKey()), List.of(known));
+    }
+
+    @Test
+    void onlyTheOwnerKeyOfTheValidatorsOwnMemberSatisfiesIt() {
+        PublicKey other = TestFounders.key("b", Role.OWNER).publicKey();
+
+        assertThat(find("a")).contains(new UnknownOwner("a", OWNER));
+        assertThat(find("a", other)).contains(new UnknownOwner("a", OWNER));
+        assertThat(find("a", other, OWNER)).isEmpty();
+    }
+
+    @Test
+    void aKeyThatTheChainDoesNotKnowHasNoOwner() {
+        assertThat(find("c")).isEmpty();
+    }
+
+    @Test
+    void eachUnknownOwnerKeyIsLoggedOnce() {
+        HealthFixture node = new HealthFixture(VotingKeys.of(), Duration.ofSeconds(1), () -> 0, () -> 0);
+        try (LogCapture log = new LogCapture("quorate.node")) {
+            for (String holder : List.of("a", "a", "b", "b")) {
+                node.unknownOwner = find(holder);
+                assertThat(node.check().unknownOwner()).isEqualTo(node.unknownOwner);
+            }
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("whose owner key"))
+                    .hasSize(2)
+                    .first()
+                    .asString()
+                    .contains("member a", OWNER.toHex());
+        }
+    }
+}

@@ -31,6 +31,11 @@ test('a node that is behind or has just started says nothing of the chain', () =
   assert.match(headline({ healthy: false, progress: 'STARTING', reason: 'it has just started' }), /^warn \| This node has just started/);
 });
 
+test('a node that lacks an upgrade says what to install', () => {
+  const stopped = { healthy: false, progress: 'UPGRADE_REQUIRED', quorumConnected: false, reason: 'install version 2' };
+  assert.equal(headline(stopped), 'bad | This node needs an upgrade | Install version 2.');
+});
+
 test('a bad disk is named, and not taken for a halt of the chain', () => {
   const bad = { healthy: false, disk: [{ problem: 'it is bad' }] };
   assert.equal(headline({ ...bad, progress: 'DISK_STALLED' }), 'bad | Disk stalled | It is bad.');

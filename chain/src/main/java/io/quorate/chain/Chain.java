@@ -29,6 +29,7 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.receipt.Outcome;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
@@ -141,6 +142,11 @@ public final class Chain implements Application {
     @Override
     public Optional<Parameters> parameters(ReadableState state) {
         return Optional.of(configuration(state).parameters());
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state, Epoch epoch) {
+        return Optional.of(configuration(state).parametersOf(epoch));
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class RpcErrorException extends Exception {
 
     /** Rejection codes that are specific to the node, not to the transaction. */
     private static final Set<String> NODE_REFUSALS =
-            Set.of("LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED");
+            Set.of("LEFT_BEHIND", "MEMPOOL_FULL", "OVERLOADED", "STOPPED", "UNCHECKED", "UPGRADE_REQUIRED");
 
     private final int code;
     private final transient JsonNode data;

@@ -212,7 +212,7 @@ public final class ByzantineNode implements Network {
                         .withBootnodes(List.of(Multiaddr.parse(arguments[5])))
                         .withNames(keys.id(), "byzantine")
                         .withDirectory(directory.resolve("net")),
-                MessageCodec.within(Limits.of(genesis, scheme)),
+                MessageCodec.within(Limits.of(scheme)),
                 new ByteBudget(24L << 20));
     }
 

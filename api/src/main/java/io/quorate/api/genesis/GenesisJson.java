@@ -50,7 +50,7 @@ record GenesisJson(
         @Doc("at least the longest transaction with evidence") @Values(min = 1, max = Limits.MAX_BODY_BYTES)
         int maxBlockBytes,
 
-        @Doc("in one block") @Values(min = 1, max = 65_535) int maxBlockTransactions,
+        @Doc("in one block") @Values(min = 1, max = 20_000) int maxBlockTransactions,
 
         @Doc("in one block; default 10,000") @Values(min = Transaction.MAX_OPERATIONS, max = 1_000_000)
         Optional<Integer> maxBlockOperations,

@@ -145,8 +145,6 @@ final class GenesisReader {
             throw new IllegalArgumentException(
                     range.name() + ": must be between " + range.min() + " and " + range.max());
         });
-        // All messages must fit into a frame. Otherwise a peer would be the first to notice.
-        var unused = Limits.of(genesis, scheme);
         if (!genesis.modules().containsAll(Ledger.SPECS)) {
             // The built-in modules check their settings.
             LoadedChain.of(genesis.withModules(genesis.modules().stream()

@@ -216,7 +216,8 @@ public final class ConsensusAnswers {
             @Doc("whether new blocks become final; false while this node catches up on old ones")
             boolean finalizing,
 
-            @Doc("STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, STALLED, DISK_STALLED or STOPPED")
+            @Doc(
+                    "STARTING, FINALIZING, CATCHING_UP, BEHIND, LEFT_BEHIND, UPGRADE_REQUIRED, STALLED, DISK_STALLED or STOPPED")
             String progress,
 
             @Doc("whether it votes")
@@ -274,7 +275,10 @@ public final class ConsensusAnswers {
             Optional<Owner> unknownOwner,
 
             @Doc("the height that this node is catching up to")
-            Optional<Long> syncTarget) {}
+            Optional<Long> syncTarget,
+
+            @Doc("the height at which this node will stop, if it was started with --halt-height")
+            Optional<Height> haltHeight) {}
 
     public record Owner(
             @Doc("the member's name") String member,

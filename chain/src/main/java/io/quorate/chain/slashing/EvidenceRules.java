@@ -112,8 +112,7 @@ public final class EvidenceRules {
                 .parametersOf(evidence.round().epoch());
         Verdict<Evidence> verdict = context.rules()
                 .verifier()
-                .withLimits(parameters.limits())
-                .evidence(evidence, EpochSets.of(evidence.round().epoch(), set));
+                .evidence(evidence, EpochSets.of(evidence.round().epoch(), set, parameters.limits()));
         if (verdict instanceof Verdict.Rejected<Evidence>) {
             throw SlashingFailures.INVALID_EVIDENCE.reject();
         }

@@ -114,6 +114,9 @@ record Diagnosis(Health health, Validators set) {
     }
 
     private String chainAdvice() {
+        if (is(Progress.UPGRADE_REQUIRED)) {
+            return "install the upgrade, and start this node again: it then goes on from its last block";
+        }
         if (isLeftBehind()) {
             return reasonAndAdvice()[1];
         }
@@ -226,6 +229,7 @@ record Diagnosis(Health health, Validators set) {
     List<String> lines() {
         List<String> lines = new ArrayList<>(chainLines());
         unknownOwner().ifPresent(owner -> lines.add("owner       " + owner.problem()));
+        StatusText.haltLine(health).ifPresent(lines::add);
         health.disk().forEach(problem -> lines.add("disk        " + problem.problem()));
         lines.add("action      " + advice());
         return lines;
@@ -239,6 +243,12 @@ record Diagnosis(Health health, Validators set) {
         if (signing() == NodeSigning.STOPPED) {
             return List.of("This node is stopped at height " + health.finalizedHeight()
                     + ", and its data is served read-only.");
+        }
+        if (is(Progress.UPGRADE_REQUIRED)) {
+            return List.of(
+                    "This node lacks an upgrade of the chain. It serves the blocks up to height "
+                            + health.finalizedHeight() + ", and takes no part in later ones.",
+                    "reason      " + health.reason().orElseThrow());
         }
         if (isLeftBehind()) {
             // All else that the node knows is about an old validator set.

@@ -46,6 +46,7 @@ record StatusText(String url, Answers all) {
                         ? (is(Progress.LEFT_BEHIND) ? ", its peers are at " : ", catching up to ")
                                 + state.syncTarget().orElseThrow()
                         : ""));
+        haltLine(all.health()).ifPresent(lines::add);
         lines.add("consensus   epoch " + state.epoch() + ", view " + state.view() + ", leader "
                 + state.leader().label() + ", waiting for " + state.waitingFor());
         if (all.health().reason().isPresent()) {
@@ -61,6 +62,12 @@ record StatusText(String url, Answers all) {
         addValidators(lines);
         addPeers(lines);
         return lines;
+    }
+
+    /** The line that shows an armed halt height. */
+    static Optional<String> haltLine(Health health) {
+        return health.haltHeight()
+                .map(height -> "halt        this node stops at height " + height + " (--halt-height)");
     }
 
     /** A node's role in the validator set: a validator has an index, and may have no name. */
@@ -123,6 +130,7 @@ record StatusText(String url, Answers all) {
         // The votes that a node gets while it is behind are old ones.
         if (is(Progress.STOPPED)
                 || is(Progress.DISK_STALLED)
+                || is(Progress.UPGRADE_REQUIRED)
                 || Stream.of(Progress.values()).filter(Progress::isBehind).anyMatch(this::is)) {
             return "status unknown to this node";
         }

@@ -247,6 +247,26 @@ class DiagnosisTest {
                         "action      start it with --sync snapshot");
     }
 
+    @Test
+    void aNodeThatLacksAnUpgradeBlamesNobodyElse() {
+        health.put("healthy", false).put("finalizing", false).put("finalizedHeight", 7);
+        health.put("progress", "UPGRADE_REQUIRED").put("reason", "the chain needs protocol version 2");
+        lose("bob", 100);
+
+        assertThat(diagnosis().lines())
+                .containsExactly(
+                        "This node lacks an upgrade of the chain. It serves the blocks up to height 7, and takes no part in later ones.",
+                        "reason      the chain needs protocol version 2",
+                        "action      install the upgrade, and start this node again: it then goes on from its last block");
+    }
+
+    @Test
+    void anArmedHaltHeightIsShown() {
+        health.put("haltHeight", 900);
+
+        assertThat(diagnosis().lines()).contains("halt        this node stops at height 900 (--halt-height)");
+    }
+
     /** All peers may have removed the blocks that a new node needs. */
     @Test
     void aNodeThatGetsNoBlocksIsNotToldToWaitForEver() {

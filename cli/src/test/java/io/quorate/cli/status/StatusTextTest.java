@@ -100,8 +100,17 @@ class StatusTextTest {
         assertThat(lines()).contains("problem     this node is left behind at height 1");
     }
 
+    @Test
+    void anArmedHaltHeightIsShown() {
+        assertThat(lines()).noneMatch(line -> line.startsWith("halt"));
+
+        health.put("haltHeight", 900);
+
+        assertThat(lines()).contains("halt        this node stops at height 900 (--halt-height)");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"LEFT_BEHIND", "BEHIND", "CATCHING_UP"})
+    @ValueSource(strings = {"LEFT_BEHIND", "BEHIND", "CATCHING_UP", "UPGRADE_REQUIRED"})
     void aNodeThatIsBehindSaysNothingOfTheValidatorsOfItsOldSet(String progress) {
         health.put("progress", progress).putArray("notConnected").add(member(1, "bob"));
         validators.add(member(1, "bob"));

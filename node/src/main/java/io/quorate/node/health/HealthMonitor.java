@@ -27,7 +27,7 @@ public final class HealthMonitor {
     private final Supplier<Optional<ValidatorAccount.Keys>> registeredKeys;
     private final Supplier<Optional<UnknownOwner>> unknownOwner;
     private final Supplier<DiskHealth> disk;
-    private final long timeoutNanos;
+    private final Supplier<Duration> blockInterval;
     private final LongSupplier nanos;
     private final InstantSource wall;
 
@@ -53,6 +53,7 @@ public final class HealthMonitor {
      * Creates the monitor of a node that has just started.
      *
      * @param registeredKeys returns the keys that the chain names for this node's account
+     * @param blockInterval returns that of the current epoch
      * @param nanos a monotonic clock
      */
     public HealthMonitor(
@@ -61,7 +62,7 @@ public final class HealthMonitor {
             Supplier<Optional<ValidatorAccount.Keys>> registeredKeys,
             Supplier<Optional<UnknownOwner>> unknownOwner,
             Supplier<DiskHealth> disk,
-            Duration blockInterval,
+            Supplier<Duration> blockInterval,
             LongSupplier nanos,
             InstantSource wall) {
         this.activity = activity;
@@ -69,7 +70,7 @@ public final class HealthMonitor {
         this.registeredKeys = registeredKeys;
         this.unknownOwner = unknownOwner;
         this.disk = disk;
-        this.timeoutNanos = Progress.stallTimeout(blockInterval).toNanos();
+        this.blockInterval = blockInterval;
         this.nanos = nanos;
         this.wall = wall;
         this.caughtUpNanos = nanos.getAsLong();
@@ -90,8 +91,12 @@ public final class HealthMonitor {
     public boolean isOutdated(BlockHeader latest) {
         Tip seen = tip;
         // The monotonic clock decides if block time is ahead of the local clock.
-        return ageNanos(latest) > timeoutNanos
-                || (latest.height().number() == seen.height() && nanos.getAsLong() - seen.seenNanos() > timeoutNanos);
+        return ageNanos(latest) > timeoutNanos()
+                || (latest.height().number() == seen.height() && nanos.getAsLong() - seen.seenNanos() > timeoutNanos());
+    }
+
+    private long timeoutNanos() {
+        return Progress.stallTimeout(blockInterval.get()).toNanos();
     }
 
     private long ageNanos(BlockHeader block) {
@@ -118,8 +123,10 @@ public final class HealthMonitor {
         }
         progress = diskStalled ? Progress.DISK_STALLED : classify(replica, ahead.isPresent(), now);
         boolean overdue = progress == Progress.BEHIND
-                ? now - tip.seenNanos() > timeoutNanos && now - caughtUpNanos > timeoutNanos
-                : progress == Progress.STALLED || progress == Progress.LEFT_BEHIND;
+                ? now - tip.seenNanos() > timeoutNanos() && now - caughtUpNanos > timeoutNanos()
+                : progress == Progress.STALLED
+                        || progress == Progress.LEFT_BEHIND
+                        || progress == Progress.UPGRADE_REQUIRED;
         List<ValidatorHealth> validators = activity.assess(set, replica.self(), peers, progress);
         Optional<String> reason = switch (progress) {
             case FINALIZING, CATCHING_UP, STOPPED -> Optional.empty();
@@ -127,6 +134,10 @@ public final class HealthMonitor {
             case DISK_STALLED ->
                 diskHealth.currentStall().map(stall -> stall.problem().text());
             case LEFT_BEHIND -> LeftBehindText.of(sync, tip.height());
+            case UPGRADE_REQUIRED ->
+                replica.rules()
+                        .unsupported()
+                        .map(missing -> "this node has stopped at height " + tip.height() + ": " + missing);
             case BEHIND ->
                 Optional.of("this node is behind its peers, which report height " + ahead.orElseThrow()
                         + (overdue ? ", but block " + (tip.height() + 1) + " has not arrived" : ""));
@@ -151,8 +162,11 @@ public final class HealthMonitor {
     }
 
     private Progress classify(ReplicaSnapshot replica, boolean peersAhead, long now) {
-        boolean recent = now - tip.seenNanos() <= timeoutNanos;
-        if (tip.advanced() && now - tip.proposedNanos() <= timeoutNanos) {
+        if (!replica.rules().isSupported()) {
+            return Progress.UPGRADE_REQUIRED;
+        }
+        boolean recent = now - tip.seenNanos() <= timeoutNanos();
+        if (tip.advanced() && now - tip.proposedNanos() <= timeoutNanos()) {
             return Progress.FINALIZING;
         }
         if (LeftBehindText.of(sync, tip.height()).isPresent()) {

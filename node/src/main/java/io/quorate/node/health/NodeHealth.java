@@ -94,7 +94,9 @@ public record NodeHealth(
     }
 
     private Optional<String> consensusProblem() {
-        return signingIf(signing.isFault()).or(() -> reason);
+        // A node that lacks an upgrade signs nothing, whatever else is wrong with its key.
+        return signingIf(signing.isFault() && progress != Progress.UPGRADE_REQUIRED)
+                .or(() -> reason);
     }
 
     private Optional<String> signingIf(boolean condition) {

@@ -14,6 +14,8 @@ public enum Progress {
     BEHIND,
     /** A later block is proven final, and peers have pruned the next one: the node needs a snapshot. */
     LEFT_BEHIND,
+    /** The current epoch needs an upgrade that this node lacks. It only serves what it has. */
+    UPGRADE_REQUIRED,
     /** No block is being finalized, and no peer is ahead. */
     STALLED,
     /** A write to this node's disk does not return, so the node sees nothing of the chain. */

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Records what each validator sends: when it votes, the timestamps of its proposals, and how many signatures. Entries are
@@ -44,8 +45,7 @@ public final class ValidatorActivity implements Observer {
 
     private final ValidatorNames names;
     private final Predicate<PublicKey> isOwn;
-    private final long silenceNanos;
-    private final long recentNanos;
+    private final Supplier<Duration> blockInterval;
     private final LongSupplier nanos;
     private final InstantSource wall;
     private final Map<PublicKey, Activity> table = new TreeMap<>();
@@ -76,20 +76,18 @@ public final class ValidatorActivity implements Observer {
      * Starts without measurements.
      *
      * @param isOwn whether a validator key is this node's
+     * @param blockInterval returns that of the current epoch
      * @param nanos a monotonic clock
      */
     public ValidatorActivity(
             ValidatorNames names,
             Predicate<PublicKey> isOwn,
-            Duration blockInterval,
+            Supplier<Duration> blockInterval,
             LongSupplier nanos,
             InstantSource wall) {
         this.names = names;
         this.isOwn = isOwn;
-        this.silenceNanos = Math.max(
-                MIN_SILENCE.toNanos(),
-                blockInterval.multipliedBy(SILENCE_INTERVALS).toNanos());
-        this.recentNanos = Progress.stallTimeout(blockInterval).toNanos();
+        this.blockInterval = blockInterval;
         this.nanos = nanos;
         this.wall = wall;
         this.windowStartNanos = nanos.getAsLong();
@@ -210,6 +208,10 @@ public final class ValidatorActivity implements Observer {
         List<String> labels = names.of(set);
         Map<PublicKey, Connection> connections = connections(peers);
         self.ifPresent(index -> connections.put(set.get(index).key(), Connection.CONNECTED));
+        Duration interval = blockInterval.get();
+        long silenceNanos = Math.max(
+                MIN_SILENCE.toNanos(), interval.multipliedBy(SILENCE_INTERVALS).toNanos());
+        long recentNanos = Progress.stallTimeout(interval).toNanos();
         boolean finalizing = progress == Progress.FINALIZING;
         // A node that is behind or isolated cannot tell who votes now.
         boolean seesVotes = !progress.isBehind() && !peers.stream().allMatch(PeerSummary::isSilent);

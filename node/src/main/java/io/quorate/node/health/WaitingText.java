@@ -16,6 +16,9 @@ public final class WaitingText {
         if (signing == NodeSigning.STOPPED) {
             return "nothing: this node is stopped";
         }
+        if (!snapshot.rules().isSupported()) {
+            return "an upgrade of this node";
+        }
         String text = snapshot.waitingFor().text(names);
         boolean skips = snapshot.waitingFor() instanceof Waiting.Votes votes && votes.kind() == VoteKind.NULLIFY;
         String skippers = snapshot.views().stream()

@@ -4,10 +4,10 @@ import io.quorate.node.config.NodeConfig;
 import io.quorate.node.runtime.NodeService.Removal;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.sync.Retention;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.snapshot.Snapshots;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -57,17 +57,18 @@ final class Maintenance implements AutoCloseable {
      * The store must be closed after this object.
      *
      * @param durable returns the height up to which all blocks are on disk
+     * @param blockInterval returns that of the current epoch
      */
     Maintenance(
             RocksBlockStore store,
             Snapshots snapshots,
             Supplier<Height> durable,
-            Genesis genesis,
+            Supplier<Duration> blockInterval,
             NodeConfig.Storage settings) {
         this.store = store;
         this.snapshots = snapshots;
         this.durable = durable;
-        this.retention = settings.kept().map(kept -> new Retention(store, genesis, kept, MIN_SURPLUS));
+        this.retention = settings.kept().map(kept -> new Retention(store, blockInterval, kept, MIN_SURPLUS));
         this.schedule = new SnapshotSchedule(settings.snapshotInterval(), durable.get(), System::nanoTime);
         thread.allowCoreThreadTimeOut(true);
     }

@@ -42,7 +42,7 @@ final class PeerNetworks {
             PeerNetwork network = new PeerNetwork(
                     new Identity(NodeKey.of(keys.node().seed()), genesis.chain(), scheme, keys.validator()::active),
                     settings,
-                    MessageCodec.within(Limits.of(genesis, scheme)),
+                    MessageCodec.within(Limits.of(scheme)),
                     unverified.of(UnverifiedMemory.Holder.PARTIAL_MESSAGES));
             network.admit(PeerAdmission.atGenesis(config));
             return network;

@@ -109,8 +109,7 @@ public final class StoppedNode implements NodeService, AutoCloseable {
         return new Replica(
                 new ReplicaConfig(genesis, Wiring.MEMPOOL),
                 ports,
-                new Verifier(
-                        genesis.chain(), genesis.limits(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
+                new Verifier(genesis.chain(), votes, SignatureSchemes.ed25519(), new SeenTransactions(8)));
     }
 
     @Override

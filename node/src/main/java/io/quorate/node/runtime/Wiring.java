@@ -61,6 +61,7 @@ import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.sync.ValidatorLag;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.storage.BasePath;
 import io.quorate.storage.blocks.RocksBlockStore;
 import io.quorate.storage.journal.FileSigningJournal;
@@ -121,7 +122,7 @@ final class Wiring {
     Wiring(NodeConfig config, Supplier<NodeKeys> keySource, Resources resources) {
         this.genesis = config.genesis();
         LoadedChain loaded = Chains.load(genesis, config.modules());
-        this.unverified = new UnverifiedMemory(genesis.limits().bytes());
+        this.unverified = new UnverifiedMemory(Parameters.MAX_LIMITS.bytes());
         BasePath base = resources.add(BasePath.lock(config.storage().basePath()));
         StoreOpener opener = resources.add(new StoreOpener(config, base));
         opener.check();
@@ -146,7 +147,7 @@ final class Wiring {
                 epoch -> BlockStore.ifReadable(() -> store.epoch(epoch)).map(BlockStore.EpochStart::set),
                 store::state);
         ValidatorActivity activity = new ValidatorActivity(
-                names, keys.validator()::holds, genesis.blockInterval(), System::nanoTime, InstantSource.system());
+                names, keys.validator()::holds, this::blockInterval, System::nanoTime, InstantSource.system());
         this.lag = new ValidatorLag(names::set, ValidatorLag.THRESHOLD, System::nanoTime);
         this.instruments = resources.add(new Instrumentation(names, base.root()));
         SignatureScheme votes = instruments.counted(scheme);
@@ -158,7 +159,6 @@ final class Wiring {
 
         Verifier verifier = new Verifier(
                 genesis.chain(),
-                genesis.limits(),
                 votes,
                 instruments.counted(SignatureSchemes.ed25519()),
                 new SeenTransactions(SeenTransactions.CAPACITY));
@@ -200,7 +200,7 @@ final class Wiring {
                         keys.validator().held().stream().map(Signer::publicKey).toList(),
                         owners),
                 diskMonitor::health,
-                genesis.blockInterval(),
+                this::blockInterval,
                 System::nanoTime,
                 InstantSource.system());
         BacklogLimit backlog = new BacklogLimit(
@@ -221,12 +221,11 @@ final class Wiring {
                 store,
                 new Snapshots(base, store, genesis.chain()),
                 finalityWaiters::durable,
-                genesis,
+                this::blockInterval,
                 config.storage()));
         PeerRateLimiter rateLimiter = new PeerRateLimiter(
                 network,
                 System::nanoTime,
-                genesis.delta(),
                 () -> published.snapshot().finalizedRound(),
                 store.head().isPresent());
         StartupLog.write(
@@ -257,8 +256,14 @@ final class Wiring {
                 new EpochEvents(published, network, verifierPool, instruments, keys.validator(), events.executor());
         ReplicaThread replicaThread = new ReplicaThread(
                 replica, published, inbox, timers, System::currentTimeMillis, epochs::onNextEpoch, termination::fail);
-        this.snapshots = resources.add(
-                new SnapshotService(sync, store, network, rateLimiter, this::onSyncStatus, termination::fail));
+        this.snapshots = resources.add(new SnapshotService(
+                sync,
+                () -> published.snapshot().rules(),
+                store,
+                network,
+                rateLimiter,
+                this::onSyncStatus,
+                termination::fail));
         snapshots.serve(store, config.storage().servedSnapshotInterval());
         resources.add(replicaThread::stop);
 
@@ -315,6 +320,10 @@ final class Wiring {
                 .add(TimerThread.named("disk-monitor"))
                 .every(DiskMonitor.INTERVAL, () -> diskLog.report(diskMonitor.sample()));
         resources.add(TimerThread.named("load")).every(LoadShedding.INTERVAL, shedding::sample);
+    }
+
+    private Duration blockInterval() {
+        return published.snapshot().rules().parameters().blockInterval();
     }
 
     private void report() {

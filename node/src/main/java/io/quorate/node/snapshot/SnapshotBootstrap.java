@@ -7,6 +7,7 @@ import io.quorate.node.p2p.PeerInfo;
 import io.quorate.node.p2p.PeerNetwork;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.memory.MemoryBlockStore;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.sync.SyncStatus;
 import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Message;
@@ -41,8 +42,7 @@ public final class SnapshotBootstrap {
      */
     public static void run(SnapshotService.Setup setup, PeerNetwork network, Consumer<FailedConnection> refusals) {
         Genesis genesis = setup.config().genesis();
-        PeerRateLimiter limiter =
-                new PeerRateLimiter(network, System::nanoTime, genesis.delta(), () -> Round.GENESIS, true);
+        PeerRateLimiter limiter = new PeerRateLimiter(network, System::nanoTime, () -> Round.GENESIS, true);
         CompletableFuture<SyncStatus> outcome = new CompletableFuture<>();
         Consumer<SyncStatus> onStatus = status -> {
             if (!status.isBusy()) {
@@ -57,7 +57,13 @@ public final class SnapshotBootstrap {
                         .orElse("genesis; without --trusted, the keys of every past quorum are trusted"));
         try (network;
                 SnapshotService service = new SnapshotService(
-                        setup, new MemoryBlockStore(), network, limiter, onStatus, outcome::completeExceptionally)) {
+                        setup,
+                        () -> EpochRules.of(genesis),
+                        new MemoryBlockStore(),
+                        network,
+                        limiter,
+                        onStatus,
+                        outcome::completeExceptionally)) {
             network.start(new Listener(limiter, service, refusals));
             service.start();
             SyncStatus last = outcome.get();

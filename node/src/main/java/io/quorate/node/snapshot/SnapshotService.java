@@ -10,6 +10,7 @@ import io.quorate.protocol.ingress.Ingress;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.ingress.PeerRateLimiter;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.sync.Restoration;
 import io.quorate.protocol.sync.SnapshotPolicy;
@@ -34,6 +35,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,12 +82,14 @@ public final class SnapshotService implements AutoCloseable {
     /**
      * Creates the service. It must be closed before the store.
      *
+     * @param rules returns those of the current epoch
      * @param outbound sends through {@code network}, and admits the replies
      * @param onStatus called with each new status, on the service's thread
      * @param onFatal called when the service fails; the node must stop too
      */
     public SnapshotService(
             Setup setup,
+            Supplier<EpochRules> rules,
             BlockStore store,
             PeerNetwork network,
             PeerRateLimiter outbound,
@@ -97,6 +101,7 @@ public final class SnapshotService implements AutoCloseable {
         this.onFatal = onFatal;
         this.sync = new SnapshotSync(
                 config,
+                rules,
                 setup.votes(),
                 store,
                 restoration(setup.chain(), setup.base()),

@@ -27,6 +27,9 @@ export function summarizeHealth(health, view) {
   if (disk !== '' && !health.healthy && (health.progress === 'FINALIZING' || health.progress === 'CATCHING_UP')) {
     return { level: 'bad', verdict: 'Database damaged', why: `${disk} Run quorate diagnose.` };
   }
+  if (health.progress === 'UPGRADE_REQUIRED') {
+    return { level: 'bad', verdict: 'This node needs an upgrade', why: sentence(health.reason) };
+  }
   // A node that is behind knows only an old validator set, and nothing of today's blocks.
   if (health.progress === 'LEFT_BEHIND' || health.progress === 'BEHIND') {
     return { level: health.progress === 'BEHIND' ? 'warn' : 'bad', verdict: 'This node is behind', why: sentence(health.reason) };

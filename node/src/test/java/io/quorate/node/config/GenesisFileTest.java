@@ -269,7 +269,7 @@ class GenesisFileTest {
             refuses(LOCAL.replace("1048576", bytes), "maxBlockBytes: ");
         }
         for (String count : List.of("0", "65536")) {
-            refuses(LOCAL.replace("5000", count), "maxBlockTransactions: must be between 1 and 65535");
+            refuses(LOCAL.replace("5000", count), "maxBlockTransactions: must be between 1 and 20000");
         }
     }
 

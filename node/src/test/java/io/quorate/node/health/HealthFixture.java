@@ -22,23 +22,25 @@ final class HealthFixture {
 
     final ValidatorActivity activity;
     final HealthMonitor monitor;
+    Duration blockInterval;
     DiskHealth disk = DiskHealth.GOOD;
     Optional<PublicKey> registered = Optional.empty();
     Optional<UnknownOwner> unknownOwner = Optional.empty();
     private final HealthLog log;
 
     HealthFixture(VotingKeys keys, Duration blockInterval, LongSupplier nanos, LongSupplier millis) {
+        this.blockInterval = blockInterval;
         InstantSource wall = () -> Instant.ofEpochMilli(millis.getAsLong());
         ValidatorNames names =
                 new ValidatorNames(GENESIS, epoch -> Optional.of(GENESIS.validators()), () -> key -> Optional.empty());
-        activity = new ValidatorActivity(names, keys::holds, blockInterval, nanos, wall);
+        activity = new ValidatorActivity(names, keys::holds, () -> this.blockInterval, nanos, wall);
         monitor = new HealthMonitor(
                 activity,
                 keys,
                 () -> registered.map(key -> new ValidatorAccount.Keys(key, Optional.empty())),
                 () -> unknownOwner,
                 () -> disk,
-                blockInterval,
+                () -> this.blockInterval,
                 nanos,
                 wall);
         log = new HealthLog(nanos);

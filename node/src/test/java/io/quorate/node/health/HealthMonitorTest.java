@@ -7,6 +7,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.node.rpc.LogCapture;
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.VotingKeys;
 import io.quorate.protocol.replica.ReplicaSnapshot;
 import io.quorate.protocol.sync.SyncStatus;
@@ -64,6 +65,11 @@ class HealthMonitorTest {
 
     private static ReplicaSnapshot at(
             long height, Waiting waiting, Optional<Long> syncTarget, List<ViewHoldings> views) {
+        return at(height, waiting, syncTarget, views, EpochRules.of(GENESIS));
+    }
+
+    private static ReplicaSnapshot at(
+            long height, Waiting waiting, Optional<Long> syncTarget, List<ViewHoldings> views, EpochRules rules) {
         BlockHeader head = new BlockHeader(
                 BlockHeader.VERSION,
                 GENESIS.chain(),
@@ -100,7 +106,9 @@ class HealthMonitorTest {
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
                 syncTarget,
-                syncTarget);
+                syncTarget,
+                rules,
+                Optional.empty());
     }
 
     private static PeerSummary peer(String name) {
@@ -127,6 +135,36 @@ class HealthMonitorTest {
 
     private void advance(long seconds) {
         nanos += TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    @Test
+    void aNodeThatLacksAnUpgradeSaysAtOnceWhatToInstall() {
+        check(1);
+        check(2);
+        advance(11);
+        EpochRules rules = new EpochRules(GENESIS.parameters(), Optional.of("install version 2"));
+
+        health = node.check(at(3, VOTES, Optional.empty(), List.of(), rules), List.of(peer("bob")));
+
+        assertThat(health.progress()).isEqualTo(Progress.UPGRADE_REQUIRED);
+        assertThat(health.unhealthy()).hasValue("this node has stopped at height 3: install version 2");
+        assertThat(health.notReady()).isEqualTo(health.unhealthy());
+        assertThat(log.lines()).containsExactly(health.unhealthy().orElseThrow());
+    }
+
+    @Test
+    void aLongerBlockIntervalIsNoStall() {
+        check(1);
+        check(2);
+        node.blockInterval = Duration.ofMinutes(1);
+
+        advance(179);
+        check(2);
+        assertThat(health.progress()).isEqualTo(Progress.FINALIZING);
+
+        advance(2);
+        check(2);
+        assertThat(health.progress()).isEqualTo(Progress.STALLED);
     }
 
     @Test

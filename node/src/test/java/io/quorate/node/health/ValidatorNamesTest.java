@@ -12,6 +12,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.VotingPower;
@@ -24,7 +25,7 @@ class ValidatorNamesTest {
     private final ValidatorSet four = Chains.load("local4").validators();
     private final ValidatorSet two =
             ValidatorSet.of(List.of(four.get(new ValidatorIndex(3)), four.get(new ValidatorIndex(0))));
-    private final EpochSets sets = EpochSets.of(new Epoch(1), four).with(new Epoch(2), two);
+    private final EpochSets sets = EpochSets.of(new Epoch(1), four).with(new Epoch(2), two, Parameters.MAX_LIMITS);
 
     private final Overlay state = new Overlay(key -> Optional.empty());
 

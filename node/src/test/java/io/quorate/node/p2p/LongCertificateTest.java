@@ -91,7 +91,7 @@ class LongCertificateTest {
     }
 
     private Certificate received(Certificate certificate) throws IOException {
-        MessageCodec codec = MessageCodec.within(Limits.of(genesis, SCHEME));
+        MessageCodec codec = MessageCodec.within(Limits.of(SCHEME));
         List<Message> messages = new ArrayList<>();
         certificate.votes().forEach(vote -> messages.add(new Message.VoteMessage(vote)));
         messages.add(1, new Message.CertificateMessage(certificate));

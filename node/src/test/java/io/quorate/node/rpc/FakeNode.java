@@ -34,6 +34,7 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.Application.Outcome;
 import io.quorate.protocol.port.Application.Refusal;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StateChanges;
 import io.quorate.protocol.port.StateKey;
@@ -343,7 +344,9 @@ public final class FakeNode implements NodeService, BlockStore {
                 SigningState.SIGNING,
                 Duration.ofMillis(750),
                 syncTarget,
-                credibleTarget);
+                credibleTarget,
+                EpochRules.of(genesis()),
+                Optional.empty());
     }
 
     private EpochStart epochStart() {

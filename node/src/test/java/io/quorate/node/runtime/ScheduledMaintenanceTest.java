@@ -60,7 +60,11 @@ class ScheduledMaintenanceTest {
                 RocksBlockStore store =
                         RocksBlockStore.open(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
                 Maintenance maintenance = new Maintenance(
-                        store, new Snapshots(base, store, genesis.chain()), durable::get, genesis, settings)) {
+                        store,
+                        new Snapshots(base, store, genesis.chain()),
+                        durable::get,
+                        genesis::blockInterval,
+                        settings)) {
             fill(store);
             durable.set(new Height(KEPT + 900));
             maintenance.startDue(demand(durable.get(), false));
@@ -98,7 +102,11 @@ class ScheduledMaintenanceTest {
                 RocksBlockStore store =
                         RocksBlockStore.openReadOnly(base, genesis.chain(), RocksLimits.SMALL, StateIndex.NONE);
                 Maintenance maintenance = new Maintenance(
-                        store, new Snapshots(base, store, genesis.chain()), durable, genesis, settings)) {
+                        store,
+                        new Snapshots(base, store, genesis.chain()),
+                        durable,
+                        genesis::blockInterval,
+                        settings)) {
 
             for (int call = 0; call <= Maintenance.RETRY_TICKS; call++) {
                 maintenance.startDue(demand(durable.get(), false));

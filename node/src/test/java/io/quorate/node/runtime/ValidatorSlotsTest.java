@@ -7,6 +7,7 @@ import io.quorate.node.config.Chains;
 import io.quorate.protocol.ingress.EpochSets;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ class ValidatorSlotsTest {
 
     @Test
     void theNewestSetIsReported() {
-        sets = sets.with(new Epoch(1), four);
+        sets = sets.with(new Epoch(1), four, Parameters.MAX_LIMITS);
         slots.onEpoch();
         assertThat(reported).containsExactly(keys(four));
     }

@@ -15,6 +15,7 @@ import io.quorate.protocol.memory.MemoryDisk;
 import io.quorate.protocol.memory.MemoryStaging;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.StagingStore.Beginning;
 import io.quorate.protocol.port.StateChanges;
@@ -126,6 +127,7 @@ final class ScriptedSync implements Network {
         arrivals.clear();
         SnapshotSync sync = new SnapshotSync(
                 new SyncConfig(sample.genesis(), history, trusted, haltHeight, SyncConfig.TICK, PART_BYTES),
+                () -> EpochRules.of(sample.genesis()),
                 SnapshotSample.SCHEME,
                 store,
                 new Restoration(sample::first, new ChainSnapshots(), staging),

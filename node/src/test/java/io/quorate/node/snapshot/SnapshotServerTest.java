@@ -79,7 +79,7 @@ class SnapshotServerTest {
 
     private final MemoryBlockStore store = new MemoryBlockStore();
     private final SnapshotPolicy policy = new SnapshotPolicy(store, genesis, 10, Duration.ofMinutes(1));
-    private final Retention retention = new Retention(store, genesis, 5, 1);
+    private final Retention retention = new Retention(store, genesis::blockInterval, 5, 1);
     private SnapshotServer server;
     private BlockId parent = Subject.NO_BLOCK;
     private long height;

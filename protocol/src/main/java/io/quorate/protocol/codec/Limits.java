@@ -5,9 +5,9 @@ import io.quorate.crypto.signature.PublicKey;
 import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.types.BlockHeader;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Status;
 import io.quorate.protocol.types.Status.ViewHoldings;
@@ -16,13 +16,13 @@ import io.quorate.protocol.types.ValidatorSet;
 
 /**
  * The maximum encoded length of each kind of message. It follows from the signature length of the chain's scheme, the
- * largest validator set, and the body size that genesis allows. It is checked before anything is allocated (network.md,
+ * largest validator set, and the largest block that any epoch may allow. It is checked before anything is allocated (network.md,
  * Defence). Immutable, thread-safe.
  *
  * <p>The sums are upper bounds: a field takes its tag (1 byte) and a length (at most 5) or a number (at most 10).
  */
 public final class Limits {
-    /** Maximum body size that a genesis may allow, in bytes. */
+    /** Maximum body size that an epoch may allow, in bytes. */
     public static final int MAX_BODY_BYTES = Transaction.MAX_EVIDENCE_BYTES;
 
     /** Length of the shortest transaction, in bytes: the fixed parts and one empty operation. */
@@ -63,30 +63,15 @@ public final class Limits {
         this.schema = Schema.within(this);
     }
 
-    /**
-     * The limits of one chain.
-     *
-     * @throws IllegalArgumentException if the body that genesis allows is not within {@link
-     *     #evidenceTransaction(SignatureScheme)} and {@link #MAX_BODY_BYTES}, or holds no transaction
-     */
-    public static Limits of(Genesis genesis, SignatureScheme scheme) {
-        int least = evidenceTransaction(scheme);
-        if (genesis.limits().bytes() < least
-                || genesis.limits().bytes() > MAX_BODY_BYTES
-                || genesis.limits().transactions() < 1) {
-            throw new IllegalArgumentException(
-                    "a chain's blocks hold 1 or more transactions in " + least + " to " + MAX_BODY_BYTES
-                            + " bytes, not " + genesis.limits().transactions() + " in "
-                            + genesis.limits().bytes());
-        }
-        int transactions =
-                Math.min(genesis.limits().transactions(), genesis.limits().bytes() / MIN_TRANSACTION_BYTES + 1);
-        return new Limits(scheme.signatureLength(), genesis.limits().bytes(), transactions, ValidatorSet.LIMIT);
+    /** The limits of a chain with this signature scheme of votes. A message may be of any epoch, so they hold for all. */
+    public static Limits of(SignatureScheme scheme) {
+        return new Limits(
+                scheme.signatureLength(), MAX_BODY_BYTES, Parameters.MAX_LIMITS.transactions(), ValidatorSet.LIMIT);
     }
 
     /**
-     * Maximum length of a transaction with evidence, in bytes, on a chain with this signature scheme of votes. Genesis
-     * must allow a body of at least this size, since otherwise some misbehaviour could not be punished.
+     * Maximum length of a transaction with evidence, in bytes, on a chain with this signature scheme of votes. Each
+     * epoch must allow a body of at least this size, since otherwise some misbehaviour could not be punished.
      */
     public static int evidenceTransaction(SignatureScheme votes) {
         return new Limits(votes.signatureLength(), 0, 0, ValidatorSet.LIMIT).evidenceTransaction();

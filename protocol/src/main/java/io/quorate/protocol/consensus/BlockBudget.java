@@ -1,7 +1,9 @@
 package io.quorate.protocol.consensus;
 
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
@@ -10,7 +12,7 @@ import java.util.Optional;
 /**
  * Adapts the size of the blocks that this replica proposes to what the validators notarize within Delta.
  *
- * <p>The budget is a share of the limits of genesis. It is halved after a full block that took longer than 1.5 Delta or
+ * <p>The budget is a share of the epoch's limits. It is halved after a full block that took longer than 1.5 Delta or
  * was nullified, and raised by half after a full block that took at most Delta. Under overload, transactions thus wait
  * longer, and few views fail.
  *
@@ -27,7 +29,7 @@ final class BlockBudget {
 
     private static final int MAX_QUARTERINGS = 3;
 
-    private final ConsensusConfig config;
+    private final BlockLimits limits;
     private final Duration slowThreshold;
     private final Duration fastThreshold;
     private int share = INITIAL_SHARE;
@@ -44,10 +46,15 @@ final class BlockBudget {
     /** @param reduced whether it had only a part of the budget, so that its success says nothing about the whole */
     private record Proposed(Round round, BlockTime at, StopReason end, boolean reduced) {}
 
-    BlockBudget(ConsensusConfig config) {
-        this.config = config;
-        this.fastThreshold = config.delta();
-        this.slowThreshold = config.delta().multipliedBy(3).dividedBy(2);
+    BlockBudget(Duration delta, BlockLimits limits) {
+        this.limits = limits;
+        this.fastThreshold = delta;
+        this.slowThreshold = delta.multipliedBy(3).dividedBy(2);
+    }
+
+    /** Whether what this budget has learned holds under these parameters. */
+    boolean suits(Parameters parameters) {
+        return limits.equals(parameters.limits()) && fastThreshold.equals(parameters.delta());
     }
 
     /** Called before a block is chosen, with the number of views between the last final one and its own. */
@@ -62,17 +69,17 @@ final class BlockBudget {
 
     /** Maximum number of transactions. */
     int transactions() {
-        return Math.max(1, scale(config.limits().transactions()));
+        return Math.max(1, scale(limits.transactions()));
     }
 
     /** Maximum number of operations; a single transaction may exceed it. */
     int operations() {
-        return scale(config.limits().operations());
+        return scale(limits.operations());
     }
 
     /** Maximum size in bytes; a single transaction may exceed it. */
     int bytes() {
-        return scale(config.limits().bytes());
+        return scale(limits.bytes());
     }
 
     /** Called when this replica proposed a block. */

@@ -3,6 +3,7 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.port.Application.BlockContext;
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.types.BlockHeader;
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.TransactionResult;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * consensus.md, Blocks and execution.
  */
 record BlockRules(ConsensusConfig config, EpochState epoch) {
-    /** Checks a header against the configuration and its parent; returns the problem, if there is one. */
+    /** Checks a header against the rules of its epoch and its parent; returns the problem, if there is one. */
     Optional<String> problem(BlockHeader parent, BlockHeader header) {
         if (header.version() != BlockHeader.VERSION) {
             return Optional.of("protocol version " + header.version() + ", not " + BlockHeader.VERSION);
@@ -32,10 +33,11 @@ record BlockRules(ConsensusConfig config, EpochState epoch) {
             // consensus.md, Epochs: no block follows the last one in its epoch
             return Optional.of("its parent is the last block of the epoch");
         }
-        if (config.limits().areExceededBy(header)) {
+        BlockLimits limits = epoch.parameters().limits();
+        if (limits.areExceededBy(header)) {
             return Optional.of(header.transactionCount() + " transactions of " + header.operationCount()
                     + " operations and " + header.bodySize() + " bytes are over the limits: "
-                    + config.limits());
+                    + limits);
         }
         if (!header.validators().equals(epoch.set().hash())) {
             return Optional.of("it names another validator set");

@@ -8,6 +8,7 @@ import io.quorate.protocol.ingress.Verdict;
 import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
@@ -100,12 +101,13 @@ public final class Consensus {
         this.keys = keys;
         this.tree = new BlockTree(application, finalState, head, new Journal(effects));
         this.voter = new Voter(config, tree);
-        this.proposer = new Proposer(config, tree, application, effects);
+        EpochRules rules = effects.rules();
+        this.proposer = new Proposer(config, tree, application, effects, rules.parameters());
         this.finalizer = new Finalizer(config, tree, effects);
-        this.pacemaker = new Pacemaker(config, effects);
+        this.pacemaker = new Pacemaker(rules.parameters(), effects);
         this.equivocations = new EquivocationDetector(effects);
         this.proposals = new ProposalAssembler(tree, effects, equivocations);
-        this.epoch = new EpochState(start, config.epochDuration(), keys.apply(start.set()));
+        this.epoch = new EpochState(start, rules, keys.apply(start.set()));
         this.activity = new ActivityTracker(start.set());
         this.punctuality = new LeaderPunctuality(start.set());
         this.boundary = finalization.filter(
@@ -159,6 +161,10 @@ public final class Consensus {
         // consensus.md, Persist before send: sends stored signatures again instead of signing anew
         started = true;
         finalizer.limitSteps();
+        if (!epoch.isSupported()) {
+            advanceView(View.ZERO.next(), boundary);
+            return;
+        }
         if (epoch.current().number() == 0) {
             advanceView(View.ZERO.next(), boundary);
         } else {
@@ -394,12 +400,17 @@ public final class Consensus {
 
     // ---- rules
 
+    /** consensus.md, Parameters and upgrades: a replica takes no part in an epoch whose blocks it cannot execute. */
+    private boolean isActive() {
+        return started && epoch.isSupported();
+    }
+
     private void progress() {
         boolean again = true;
         while (again) {
             again = finalizeOne();
             // A step that is full must not execute the blocks that it could not commit.
-            if (started
+            if (isActive()
                     && !votingStopped
                     && !finalizer.isStepFull()
                     && !config.hasReachedHalt(tree.head().height())) {
@@ -429,17 +440,18 @@ public final class Consensus {
         finalizer.clear();
         epoch.end();
         equivocations.ended(epoch);
-        epoch = new EpochState(next, config.epochDuration(), keys.apply(next.set()));
+        epoch = new EpochState(next, effects.rules(), keys.apply(next.set()));
         tree.beginEpoch();
         activity = new ActivityTracker(next.set());
         punctuality = new LeaderPunctuality(next.set());
-        pacemaker.beginEpoch(next.epoch());
+        pacemaker.beginEpoch(next.epoch(), epoch.parameters());
+        proposer.beginEpoch(epoch.parameters());
         // consensus.md, Persist before send: stored votes are sent again. The journal may hold votes of this epoch
         // already, if the signing history was imported without the blocks.
         List<Vote> signed = effects.signedIn(next.epoch());
         signed.forEach(vote -> recordOwn(epoch.view(vote.subject().view()), vote));
         advanceView(View.ZERO.next(), by);
-        if (started) {
+        if (isActive()) {
             signed.forEach(effects::resend);
             signed.forEach(this::count);
         }
@@ -520,7 +532,7 @@ public final class Consensus {
     }
 
     private void castFinalize(ViewState state, Certificate notarization) {
-        if (started && !votingStopped && Voter.mayFinalize(epoch, state) && !isUncertain(state)) {
+        if (isActive() && !votingStopped && Voter.mayFinalize(epoch, state) && !isUncertain(state)) {
             cast(state, notarization.subject().as(VoteKind.FINALIZE));
         }
     }
@@ -634,7 +646,7 @@ public final class Consensus {
                 .ifPresent(proposal -> tree.keep(proposal.block().id(), view, Reason.PROPOSED));
         entry = by;
         equivocations.onEntered(epoch);
-        if (started) {
+        if (isActive()) {
             announce();
         }
     }

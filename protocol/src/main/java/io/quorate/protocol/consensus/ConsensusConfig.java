@@ -1,28 +1,17 @@
 package io.quorate.protocol.consensus;
 
-import io.quorate.protocol.types.BlockLimits;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.ChainId;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of consensus. All come from genesis, except the halt height, which the operator may set.
+ * The settings of consensus that hold for all epochs. Those of one epoch are its {@link EpochRules}.
  *
- * @param delta assumed bound on message delivery
- * @param blockInterval how long a leader waits before it proposes an empty block
- * @param epochDuration length of an epoch, in block time
- * @param limits maximum size of a block
  * @param haltHeight no block above this height is notarized
  */
-public record ConsensusConfig(
-        ChainId chain,
-        Duration delta,
-        Duration blockInterval,
-        Duration epochDuration,
-        BlockLimits limits,
-        Optional<Height> haltHeight) {
+public record ConsensusConfig(ChainId chain, Optional<Height> haltHeight) {
     /** Votes and proposals are accepted for views at most this far from the current one. */
     public static final int WINDOW = 64;
 
@@ -34,22 +23,6 @@ public record ConsensusConfig(
 
     /** The view of a leader that was silent for this many views is skipped at once. */
     public static final int SKIP_AFTER_VIEWS = 10;
-
-    /** The settings of a chain, without a halt height. */
-    public static ConsensusConfig of(Genesis genesis) {
-        return new ConsensusConfig(
-                genesis.chain(),
-                genesis.delta(),
-                genesis.blockInterval(),
-                genesis.epochDuration(),
-                genesis.limits(),
-                Optional.empty());
-    }
-
-    /** These settings with another halt height. */
-    public ConsensusConfig haltingAt(Optional<Height> height) {
-        return new ConsensusConfig(chain, delta, blockInterval, epochDuration, limits, height);
-    }
 
     /** Whether the replica halts once a block of this height is final. */
     boolean hasReachedHalt(Height height) {

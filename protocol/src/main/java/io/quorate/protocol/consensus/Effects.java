@@ -2,6 +2,7 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
@@ -20,6 +21,9 @@ import java.util.Optional;
 
 /** The actions of consensus, performed in order. Nothing is sent before everything persisted up to then is durable. */
 public interface Effects {
+    /** The rules for the block after the last one that was committed. */
+    EpochRules rules();
+
     /**
      * Casts a vote: signs it, persists it, and sends it to all. Returns empty, and sends nothing, if this replica's key
      * is not in the set, or if the vote would contradict an earlier one.

@@ -2,37 +2,38 @@ package io.quorate.protocol.consensus;
 
 import io.quorate.crypto.signature.PublicKey;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.VoteKind;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The state of one epoch: its validator set, its leader schedule, and the state of its views. */
+/** The state of one epoch: its rules, its validator set, its leader schedule, and the state of its views. */
 final class EpochState {
     private final EpochStart start;
-    private final Duration duration;
+    private final EpochRules rules;
     private final Optional<ValidatorIndex> self;
     private final LeaderSchedule schedule;
     private final TreeMap<View, ViewState> views = new TreeMap<>();
     private View current = View.ZERO;
     private View finalized = View.ZERO;
 
-    EpochState(EpochStart start, Duration duration, Optional<PublicKey> key) {
+    EpochState(EpochStart start, EpochRules rules, Optional<PublicKey> key) {
         this.start = start;
-        this.duration = duration;
+        this.rules = rules;
         this.self = key.flatMap(start.set()::indexOf);
         this.schedule = LeaderSchedule.of(
                 start.block().hash(),
@@ -41,6 +42,15 @@ final class EpochState {
 
     EpochStart start() {
         return start;
+    }
+
+    Parameters parameters() {
+        return rules.parameters();
+    }
+
+    /** Whether this node can execute the blocks of this epoch. If not, it takes no part in it. */
+    boolean isSupported() {
+        return rules.isSupported();
     }
 
     Epoch epoch() {
@@ -196,7 +206,7 @@ final class EpochState {
     }
 
     boolean isLastAt(BlockTime time) {
-        return !start.time().plus(duration).isAfter(time);
+        return !start.time().plus(parameters().epochDuration()).isAfter(time);
     }
 
     /** The held certificates of a view, in the order of their kinds. */

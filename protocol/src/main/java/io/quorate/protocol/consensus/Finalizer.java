@@ -86,8 +86,8 @@ final class Finalizer {
 
     /** Applies one finalization, if its blocks are here. */
     Applied applyOne(EpochState epoch) {
-        if (config.hasReachedHalt(tree.head().height())) {
-            // Blocks above the halt height may need the next software version.
+        if (config.hasReachedHalt(tree.head().height()) || !epoch.isSupported()) {
+            // Blocks above the halt height may need the next software version, and those of an upgrade do.
             return Applied.NOTHING;
         }
         waiting.headMap(epoch.finalized(), true).clear();

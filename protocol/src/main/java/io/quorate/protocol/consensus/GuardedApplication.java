@@ -4,8 +4,10 @@ import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.port.StorageException;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +80,21 @@ public record GuardedApplication(Application application) implements Application
     @Override
     public Share share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state) {
+        return application.parameters(state);
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state, Epoch epoch) {
+        return application.parameters(state, epoch);
+    }
+
+    @Override
+    public Optional<String> unsupported(ReadableState state) {
+        return application.unsupported(state);
     }
 
     @Override

@@ -20,11 +20,11 @@ final class LatencyTracker {
     /** Number of final views whose latency is kept. */
     private static final int MAX_SAMPLES = 16;
 
-    private final Duration minDelta;
     /** Measurements of views that are not final yet. If there are too many, the lowest view is dropped. */
     private final TreeMap<View, Sample> open = new TreeMap<>();
 
     private final Deque<Duration> last = new ArrayDeque<>();
+    private Duration minDelta;
     private Duration delta;
 
     private static final class Sample {
@@ -41,7 +41,7 @@ final class LatencyTracker {
         }
     }
 
-    /** Starts with the Delta of genesis, which is also the minimum. */
+    /** Starts with the Delta of the epoch, which is also the minimum. */
     LatencyTracker(Duration minDelta) {
         this.minDelta = minDelta;
         this.delta = minDelta;
@@ -90,9 +90,11 @@ final class LatencyTracker {
         delta = median();
     }
 
-    /** Called when an epoch begins, as its views are numbered from 1 again. */
-    void beginEpoch() {
+    /** Called when an epoch begins, with its Delta. Its views are numbered from 1 again. */
+    void beginEpoch(Duration epochDelta) {
         open.clear();
+        minDelta = epochDelta;
+        delta = median();
     }
 
     private void add(Sample sample) {

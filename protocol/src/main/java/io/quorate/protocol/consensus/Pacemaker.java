@@ -3,6 +3,7 @@ package io.quorate.protocol.consensus;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.ValidatorIndex;
 import io.quorate.protocol.types.View;
@@ -14,22 +15,23 @@ import java.util.TreeMap;
  * Voter} decides whether to give up a view whose time is over.
  */
 final class Pacemaker {
-    private final Duration blockInterval;
-    private final TimeoutPolicy policy;
+
     private final LatencyTracker latency;
     private final Effects effects;
     /** For each validator, the latest round for which it forwarded transactions to this replica. */
     private final TreeMap<ValidatorIndex, Round> forwarded = new TreeMap<>();
 
+    private Duration blockInterval;
+    private TimeoutPolicy policy;
     private TimeoutPolicy.Timeouts timeouts;
     private boolean urgent;
     private boolean timersStarted;
     private boolean recheckArmed;
 
-    Pacemaker(ConsensusConfig config, Effects effects) {
-        this.blockInterval = config.blockInterval();
-        this.policy = new TimeoutPolicy(config.delta());
-        this.latency = new LatencyTracker(config.delta());
+    Pacemaker(Parameters parameters, Effects effects) {
+        this.blockInterval = parameters.blockInterval();
+        this.policy = new TimeoutPolicy(parameters.delta());
+        this.latency = new LatencyTracker(parameters.delta());
         this.effects = effects;
         this.timeouts = policy.timeouts(View.ZERO.next(), View.ZERO);
     }
@@ -73,10 +75,12 @@ final class Pacemaker {
     }
 
     /** Begins an epoch: forgets which transactions were forwarded, except for the epoch's first view. */
-    void beginEpoch(Epoch epoch) {
+    void beginEpoch(Epoch epoch, Parameters parameters) {
+        blockInterval = parameters.blockInterval();
+        policy = new TimeoutPolicy(parameters.delta());
         Round first = new Round(epoch, View.ZERO.next());
         forwarded.values().removeIf(round -> !round.equals(first));
-        latency.beginEpoch();
+        latency.beginEpoch(parameters.delta());
     }
 
     Duration viewTimer() {

@@ -9,8 +9,10 @@ import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import io.quorate.protocol.types.TransactionId;
 import io.quorate.protocol.types.TransactionResult;
@@ -27,14 +29,21 @@ final class Proposer {
     private final BlockTree tree;
     private final Application application;
     private final Effects effects;
-    private final BlockBudget budget;
+    private BlockBudget budget;
 
-    Proposer(ConsensusConfig config, BlockTree tree, Application application, Effects effects) {
+    Proposer(ConsensusConfig config, BlockTree tree, Application application, Effects effects, Parameters parameters) {
         this.config = config;
         this.tree = tree;
         this.application = application;
         this.effects = effects;
-        this.budget = new BlockBudget(config);
+        this.budget = new BlockBudget(parameters.delta(), parameters.limits());
+    }
+
+    /** Called when an epoch begins. Under other limits or another Delta, the budget starts small again. */
+    void beginEpoch(Parameters parameters) {
+        if (!budget.suits(parameters)) {
+            budget = new BlockBudget(parameters.delta(), parameters.limits());
+        }
     }
 
     /** Called for each certificate, to measure how quickly this replica's own blocks are notarized. */
@@ -114,7 +123,7 @@ final class Proposer {
         // consensus.md, Blocks and execution: too many ancestors that are not final
         Choice choice = tree.isBacklogged(parent)
                 ? Choice.NONE
-                : choose(state, time, pending, tree.transactionsAbove(parent.id()));
+                : choose(epoch.parameters().limits(), state, time, pending, tree.transactionsAbove(parent.id()));
         List<Transaction> chosen = choice.transactions();
         if (chosen.isEmpty() && !urgent) {
             return new Plan.Idle();
@@ -180,7 +189,11 @@ final class Proposer {
 
     /** Chooses transactions in the order given, until one does not fit. */
     private Choice choose(
-            ReadableState state, BlockTime time, Iterable<Transaction> pending, Set<TransactionId> inFlight) {
+            BlockLimits limits,
+            ReadableState state,
+            BlockTime time,
+            Iterable<Transaction> pending,
+            Set<TransactionId> inFlight) {
         List<Transaction> chosen = new ArrayList<>();
         Set<TransactionId> ids = new LinkedHashSet<>();
         int bytes = 0;
@@ -204,9 +217,7 @@ final class Proposer {
                     || (chosen.size() < budget.transactions()
                             && totalOperations <= budget.operations()
                             && total <= budget.bytes());
-            if (!fits
-                    || totalOperations > config.limits().operations()
-                    || total > config.limits().bytes()) {
+            if (!fits || totalOperations > limits.operations() || total > limits.bytes()) {
                 return new Choice(chosen, true);
             }
             chosen.add(transaction);

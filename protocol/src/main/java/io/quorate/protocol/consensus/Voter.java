@@ -136,7 +136,8 @@ final class Voter {
         BlockTime latest = now.plus(ConsensusConfig.CLOCK_TOLERANCE);
         if (header.time().isAfter(parent.get().header().time()) && header.time().isAfter(latest)) {
             long ahead = Math.min(
-                    header.time().millis() - latest.millis(), config.delta().toMillis());
+                    header.time().millis() - latest.millis(),
+                    epoch.parameters().delta().toMillis());
             return new Validation.Early(Duration.ofMillis(Math.max(1, ahead)));
         }
         return validateExecution(epoch, proposal.block());

@@ -33,9 +33,10 @@ public final class Fetcher {
     private final Predicate<PeerId> isValidator;
     private final Network network;
     private final Timers timers;
-    private final Duration grace;
-    private final Duration interval;
+
     private final Map<Item, Attempts> pending = new LinkedHashMap<>();
+    private Duration grace;
+    private Duration interval;
     private boolean armed;
 
     private sealed interface Item {
@@ -55,20 +56,19 @@ public final class Fetcher {
         }
     }
 
-    /** Requests a block first after {@code grace}, then at each {@code interval}. */
-    public Fetcher(
-            Peers peers,
-            Predicate<PeerId> isValidator,
-            Network network,
-            Timers timers,
-            Duration grace,
-            Duration interval) {
+    /** Requests a block first after an eighth of {@code delta}, then after each half. */
+    public Fetcher(Peers peers, Predicate<PeerId> isValidator, Network network, Timers timers, Duration delta) {
         this.peers = peers;
         this.isValidator = isValidator;
         this.network = network;
         this.timers = timers;
-        this.grace = grace;
-        this.interval = interval;
+        setDelta(delta);
+    }
+
+    /** Sets the Delta of the current epoch. */
+    public void setDelta(Duration delta) {
+        grace = delta.dividedBy(8);
+        interval = delta.dividedBy(2);
     }
 
     /** Requests the certificates of a round, first from {@code likely} if given. */

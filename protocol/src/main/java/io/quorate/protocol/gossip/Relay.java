@@ -31,10 +31,11 @@ public final class Relay {
     private final Peers peers;
     private final Network network;
     private final Timers timers;
-    private final Duration period;
+
     /** In order of time. */
     private final Deque<Entry> waiting = new ArrayDeque<>();
 
+    private Duration period;
     private boolean armed;
     private long tick;
 
@@ -47,12 +48,17 @@ public final class Relay {
         record OfProposal(long tick, Proposal proposal, ValidatorIndex nextLeader) implements Entry {}
     }
 
-    /** Forwards an entry after {@code wait} (Delta/4) to 1.5 times that. */
-    public Relay(Peers peers, Network network, Timers timers, Duration wait) {
+    /** Forwards an entry after a quarter of {@code delta} to 1.5 times that. */
+    public Relay(Peers peers, Network network, Timers timers, Duration delta) {
         this.peers = peers;
         this.network = network;
         this.timers = timers;
-        this.period = wait.dividedBy(2);
+        setDelta(delta);
+    }
+
+    /** Sets the Delta of the current epoch. */
+    public void setDelta(Duration delta) {
+        period = delta.dividedBy(8);
     }
 
     /** Adds a certificate that was formed here or received for the first time. */

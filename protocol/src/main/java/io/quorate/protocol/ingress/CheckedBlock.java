@@ -15,7 +15,7 @@ public record CheckedBlock(Block block, Optional<Flaw> flaw) {
      * Why a block is invalid whatever the state is. This is the proposer's fault, not that of the peer that sent it.
      */
     public sealed interface Flaw {
-        /** The header exceeds a limit of genesis. The body was not checked, and may not match the header. */
+        /** The header exceeds a limit of its epoch. The body was not checked, and may not match the header. */
         record OverLimits() implements Flaw {}
 
         /** A transaction has an invalid signature; {@code index} is that of the first one. */

@@ -1,6 +1,8 @@
 package io.quorate.protocol.ingress;
 
+import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.Epoch;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Validator;
 import io.quorate.protocol.types.ValidatorSet;
 import java.util.Collections;
@@ -10,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The known validator sets, by epoch. Immutable: the replica publishes a new instance when an epoch begins.
+ * The known validator sets and block limits, by epoch. Immutable: the replica publishes a new instance when an epoch begins.
  *
  * <p>Consecutive past epochs whose members have the same keys and powers share one set, so the leader weights of past
  * epochs may be wrong. With this, all sets of the evidence window usually fit into the limits.
@@ -24,16 +26,27 @@ public final class EpochSets {
 
     private final NavigableMap<Epoch, ValidatorSet> sets;
 
-    private EpochSets(NavigableMap<Epoch, ValidatorSet> sets) {
+    private final NavigableMap<Epoch, BlockLimits> limits;
+
+    private EpochSets(NavigableMap<Epoch, ValidatorSet> sets, NavigableMap<Epoch, BlockLimits> limits) {
         this.sets = sets;
+        this.limits = limits;
     }
 
+    /** One epoch whose limits are unknown, as they are offline: only what no chain allows is over them. */
     public static EpochSets of(Epoch epoch, ValidatorSet set) {
-        return new EpochSets(new TreeMap<>(Collections.singletonMap(epoch, set)));
+        return of(epoch, set, Parameters.MAX_LIMITS);
+    }
+
+    /** One epoch. */
+    public static EpochSets of(Epoch epoch, ValidatorSet set, BlockLimits limits) {
+        return new EpochSets(
+                new TreeMap<>(Collections.singletonMap(epoch, set)),
+                new TreeMap<>(Collections.singletonMap(epoch, limits)));
     }
 
     /** These sets and one more. Beyond the limits the oldest are dropped, but at least two are kept. */
-    public EpochSets with(Epoch epoch, ValidatorSet set) {
+    public EpochSets with(Epoch epoch, ValidatorSet set, BlockLimits blockLimits) {
         TreeMap<Epoch, ValidatorSet> copy = new TreeMap<>(sets);
         copy.put(epoch, set);
         long members = share(copy);
@@ -41,7 +54,10 @@ public final class EpochSets {
             ValidatorSet evicted = copy.pollFirstEntry().getValue();
             members -= haveSameMembers(copy.firstEntry().getValue(), evicted) ? 0 : evicted.size();
         }
-        return new EpochSets(copy);
+        TreeMap<Epoch, BlockLimits> kept = new TreeMap<>(limits);
+        kept.put(epoch, blockLimits);
+        kept.headMap(copy.firstKey()).clear();
+        return new EpochSets(copy, kept);
     }
 
     /** Lets consecutive past epochs with the same members share one set; returns the total number of members. */
@@ -81,6 +97,11 @@ public final class EpochSets {
     /** The set of an epoch, if known. */
     public Optional<ValidatorSet> get(Epoch epoch) {
         return Optional.ofNullable(sets.get(epoch));
+    }
+
+    /** The block limits of an epoch; the upper ends of their ranges if it is unknown. */
+    public BlockLimits limits(Epoch epoch) {
+        return limits.getOrDefault(epoch, Parameters.MAX_LIMITS);
     }
 
     /** The latest epoch with a known set. */

@@ -76,7 +76,7 @@ final class MessageVerifier {
         }
         if (message instanceof Message.BlockResponse response) {
             return certificate(response.finalization().filter(any -> !known), sets)
-                    .then(finalization -> verifier.block(response.block())
+                    .then(finalization -> verifier.block(response.block(), sets)
                             .map(block -> new Content.NewBlock(block, finalization.value())));
         }
         if (message instanceof Message.EvidenceMessage accusation) {

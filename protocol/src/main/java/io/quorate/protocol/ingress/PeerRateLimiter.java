@@ -4,6 +4,7 @@ import io.quorate.protocol.codec.SnapshotContent;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.PeerId;
 import io.quorate.protocol.types.Round;
@@ -55,10 +56,17 @@ public final class PeerRateLimiter implements Network {
     /** Maximum number of votes that a peer sends per second in a standstill: 16 KB, at 200 bytes or more each. */
     private static final int STANDSTILL_VOTE_RATE = 82;
 
+    /**
+     * How many repeated old messages per second a peer may send. This is twice what an honest peer sends that is cut
+     * off: two messages each Delta, and those of a standstill (consensus.md, Repeat, Standstill). It may be in any past
+     * epoch, and so have the smallest Delta.
+     */
+    static final int DUPLICATE_RATE = 2 * (STANDSTILL_VOTE_RATE + (int) (2_000 / Parameters.MIN_DELTA.toMillis()));
+
     private final Network network;
     private final LongSupplier nanoClock;
     private final Supplier<Round> finalized;
-    private final int duplicatesPerSecond;
+
     private final long lateUntil;
     private final Map<PeerId, Allowance> allowances = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -78,11 +86,11 @@ public final class PeerRateLimiter implements Network {
          */
         private long maybeLate;
 
-        Allowance(int duplicatesPerSecond, LongSupplier nanoClock) {
+        Allowance(LongSupplier nanoClock) {
             rate = new TokenBucket(BURST, Duration.ofSeconds(1).dividedBy(RATE), nanoClock);
             repeatRate = new TokenBucket(
-                    DUPLICATE_BURST_SECONDS * duplicatesPerSecond,
-                    Duration.ofSeconds(1).dividedBy(duplicatesPerSecond),
+                    DUPLICATE_BURST_SECONDS * DUPLICATE_RATE,
+                    Duration.ofSeconds(1).dividedBy(DUPLICATE_RATE),
                     nanoClock);
         }
     }
@@ -98,25 +106,15 @@ public final class PeerRateLimiter implements Network {
     /**
      * Wraps a network.
      *
-     * @param delta the chain's Delta; a peer that is cut off repeats its messages at this interval
      * @param finalized the round of the highest finalization; may be slightly out of date
      * @param restarted whether this node ran before, so that peers may still answer earlier requests
      */
-    public PeerRateLimiter(
-            Network network, LongSupplier nanoClock, Duration delta, Supplier<Round> finalized, boolean restarted) {
+    public PeerRateLimiter(Network network, LongSupplier nanoClock, Supplier<Round> finalized, boolean restarted) {
         this.network = network;
         this.nanoClock = nanoClock;
         this.finalized = finalized;
-        this.duplicatesPerSecond = duplicatesPerSecond(delta);
-        this.lateUntil = nanoClock.getAsLong() + (restarted ? RESTART_GRACE_PERIOD.toNanos() : 0);
-    }
 
-    /**
-     * How many repeated old messages per second a peer may send. This is twice what an honest peer sends that is cut
-     * off: two messages each Delta, and those of a standstill (consensus.md, Repeat, Standstill).
-     */
-    static int duplicatesPerSecond(Duration delta) {
-        return 2 * (STANDSTILL_VOTE_RATE + (int) (2_000 / delta.toMillis()));
+        this.lateUntil = nanoClock.getAsLong() + (restarted ? RESTART_GRACE_PERIOD.toNanos() : 0);
     }
 
     /** Whether to process a received message. If not, its sender was penalized where it is at fault. Any thread. */
@@ -206,7 +204,7 @@ public final class PeerRateLimiter implements Network {
     private Allowance of(PeerId peer) {
         Allowance allowance = allowances.get(peer);
         if (allowance == null) {
-            allowance = new Allowance(duplicatesPerSecond, nanoClock);
+            allowance = new Allowance(nanoClock);
             allowances.put(peer, allowance);
             if (allowances.size() > MAX_PEERS) {
                 // A paused validator must keep its entry: its late answers would otherwise count as unrequested.

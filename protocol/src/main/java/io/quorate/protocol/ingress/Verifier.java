@@ -15,6 +15,7 @@ import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.PeerFault;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Signers;
@@ -25,11 +26,11 @@ import java.util.Optional;
 
 /**
  * Verifies signatures, certificates, blocks, transactions and evidence. It uses no state except the given validator
- * sets. Thread-safe; methods return a {@link Verdict} and never throw.
+ * sets and limits. Thread-safe; methods return a {@link Verdict} and never throw.
  */
 public final class Verifier {
     private final ChainId chain;
-    private final BlockLimits limits;
+
     private final SignatureScheme votes;
     private final SignatureScheme transactions;
     private final VerifiedTransactions known;
@@ -38,19 +39,13 @@ public final class Verifier {
     /**
      * A verifier for one chain.
      *
-     * @param limits the maximum size of a block, from genesis
      * @param votes the signature scheme of consensus votes, and of transactions with long keys
      * @param transactions the signature scheme of all other transactions (Ed25519)
      * @param known a cache of valid transactions
      */
-    public Verifier(
-            ChainId chain,
-            BlockLimits limits,
-            SignatureScheme votes,
-            SignatureScheme transactions,
-            VerifiedTransactions known) {
+    public Verifier(ChainId chain, SignatureScheme votes, SignatureScheme transactions, VerifiedTransactions known) {
         this.chain = chain;
-        this.limits = limits;
+
         this.votes = votes;
         this.transactions = transactions;
         this.known = known;
@@ -59,12 +54,7 @@ public final class Verifier {
 
     /** A verifier for the chain of a genesis, without a cache. */
     public static Verifier of(Genesis genesis, SignatureScheme votes, SignatureScheme transactions) {
-        return new Verifier(genesis.chain(), genesis.limits(), votes, transactions, VerifiedTransactions.NONE);
-    }
-
-    /** The same for an epoch with other limits. */
-    public Verifier withLimits(BlockLimits other) {
-        return other.equals(limits) ? this : new Verifier(chain, other, votes, transactions, known);
+        return new Verifier(genesis.chain(), votes, transactions, VerifiedTransactions.NONE);
     }
 
     /** Checks a vote under the set of its epoch. */
@@ -192,14 +182,20 @@ public final class Verifier {
 
     /**
      * Checks that a body matches its header; a mismatch is the sender's fault. Faults of the proposer are returned as a
-     * {@link Flaw} of the accepted block: a header over the limits (then the body is not checked), or a bad signature.
+     * {@link Flaw} of the accepted block: a header over its epoch's limits (then the body is not checked), or a bad
+     * signature.
      */
-    public Verdict<CheckedBlock> block(Block block) {
+    public Verdict<CheckedBlock> block(Block block, EpochSets sets) {
         // Anybody can make up a block, and its transactions must not push real ones out of the cache.
-        return block(block, VerifiedTransactions.NONE);
+        return block(block, sets.limits(block.header().epoch()), VerifiedTransactions.NONE);
     }
 
-    private Verdict<CheckedBlock> block(Block block, VerifiedTransactions cache) {
+    /** The same for a block of an unknown epoch, within the upper ends of the limits' ranges. */
+    public Verdict<CheckedBlock> block(Block block) {
+        return block(block, Parameters.MAX_LIMITS, VerifiedTransactions.NONE);
+    }
+
+    private Verdict<CheckedBlock> block(Block block, BlockLimits limits, VerifiedTransactions cache) {
         if (!block.header().chain().equals(chain)) {
             return new Verdict.Rejected<>(PeerFault.WRONG_CHAIN, block + " belongs to another chain");
         }
@@ -215,8 +211,10 @@ public final class Verifier {
 
     /** Checks a proposal: its leader's vote, then its block. */
     public Verdict<CheckedProposal> proposal(Proposal proposal, EpochSets sets) {
+        // The epoch is that of the vote: by naming a later one, a header must not get higher limits.
+        BlockLimits limits = sets.limits(proposal.round().epoch());
         return vote(proposal.vote(), sets)
-                .then(vote -> block(proposal.block(), known))
+                .then(vote -> block(proposal.block(), limits, known))
                 .map(block -> new CheckedProposal(proposal, block.value()));
     }
 
@@ -240,7 +238,7 @@ public final class Verifier {
     }
 
     /**
-     * Checks evidence under the set of its epoch: that all votes in it are validly signed, and that it proves its
+     * Checks evidence under the set and the limits of its epoch: that all votes in it are validly signed, and that it proves its
      * claim. See consensus.md, Evidence.
      */
     public Verdict<Evidence> evidence(Evidence evidence, EpochSets sets) {
@@ -261,7 +259,8 @@ public final class Verifier {
                 return checked.map(never -> evidence);
             }
         }
-        if (evidence instanceof Evidence.InvalidHeader invalid && !limits.areExceededBy(invalid.header())) {
+        if (evidence instanceof Evidence.InvalidHeader invalid
+                && !sets.limits(evidence.round().epoch()).areExceededBy(invalid.header())) {
             return new Verdict.Rejected<>(PeerFault.INVALID_EVIDENCE, "the header is within the limits");
         }
         if (evidence instanceof Evidence.InvalidTransaction invalid && hasValidSignature(invalid.transaction())) {

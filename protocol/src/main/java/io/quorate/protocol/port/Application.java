@@ -87,6 +87,14 @@ public interface Application {
     }
 
     /**
+     * The parameters of an earlier epoch, by which its evidence is judged; empty if the state has forgotten them. An
+     * application that overrides {@link #parameters(ReadableState)} must override this too.
+     */
+    default Optional<Parameters> parameters(ReadableState state, Epoch epoch) {
+        return Optional.empty();
+    }
+
+    /**
      * Why this node cannot execute the block that follows this state, as a line that says what to install. Neither
      * {@link #execute} nor {@link #propose} may be called on such a state.
      */

@@ -11,6 +11,7 @@ import io.quorate.protocol.port.Application.Execution;
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Observer;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.SigningJournal.Entry;
@@ -20,9 +21,9 @@ import io.quorate.protocol.safety.VoteSigner;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
 import io.quorate.protocol.types.PeerId;
@@ -60,6 +61,7 @@ final class ConsensusEffects implements Effects {
     private static final int MAX_ENTRY_BYTES = 48 * 1024;
 
     private final ReplicaPorts replicaPorts;
+    private final Genesis genesis;
     private final Observer observer;
     private final SigningJournal journal;
     /** Kept even without a key, so that a validator that runs without its key for a while does not forget its votes. */
@@ -74,6 +76,7 @@ final class ConsensusEffects implements Effects {
     private final Fetcher fetcher;
     private final TransactionPool pool;
     private final EvidenceGossip evidenceGossip;
+    private EpochRules rules;
     private EpochSets sets;
     private ValidatorSet current;
     private Optional<Certificate> newest;
@@ -89,7 +92,8 @@ final class ConsensusEffects implements Effects {
     ConsensusEffects(
             ReplicaPorts replicaPorts,
             EpochSigner signer,
-            ChainId chain,
+            Genesis genesis,
+            EpochRules rules,
             Outbox outbox,
             Peers peers,
             Relay relay,
@@ -102,8 +106,10 @@ final class ConsensusEffects implements Effects {
         this.replicaPorts = replicaPorts;
         this.observer = replicaPorts.observer();
         this.journal = replicaPorts.journal();
+        this.genesis = genesis;
+        this.rules = rules;
         this.signer = signer;
-        this.voteSigner = new VoteSigner(chain, replicaPorts.journal(), safetyRules);
+        this.voteSigner = new VoteSigner(genesis.chain(), replicaPorts.journal(), safetyRules);
         this.outbox = outbox;
         this.peers = peers;
         this.relay = relay;
@@ -217,6 +223,11 @@ final class ConsensusEffects implements Effects {
     }
 
     // ---- effects
+
+    @Override
+    public EpochRules rules() {
+        return rules;
+    }
 
     @Override
     public Optional<Vote> cast(Subject subject) {
@@ -355,10 +366,7 @@ final class ConsensusEffects implements Effects {
                         List.copyOf(unarchived)));
         unarchived.clear();
         pool.remove(block);
-        next.ifPresent(start -> {
-            sets = sets.with(start.epoch(), start.set());
-            current = start.set();
-        });
+        next.ifPresent(this::begin);
         Round round = finalization
                 .map(Certificate::round)
                 .orElseGet(() -> new Round(block.header().epoch(), View.ZERO));
@@ -374,6 +382,15 @@ final class ConsensusEffects implements Effects {
         List<TransactionResult> results = execution.results();
         List<Event> events = execution.events();
         outbox.afterSync(() -> observer.finalized(round, block, results, events, finalization));
+    }
+
+    private void begin(EpochStart start) {
+        // consensus.md, Parameters and upgrades: the state after an epoch's last block names the rules of the next
+        rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), genesis);
+        sets = sets.with(start.epoch(), start.set(), rules.parameters().limits());
+        current = start.set();
+        relay.setDelta(rules.parameters().delta());
+        fetcher.setDelta(rules.parameters().delta());
     }
 
     /** Called when all entries of the journal are restored. */

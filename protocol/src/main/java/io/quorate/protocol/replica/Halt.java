@@ -32,6 +32,10 @@ final class Halt {
         this.height = height;
     }
 
+    Optional<Height> height() {
+        return height;
+    }
+
     /** Called for a validator's status. */
     void onStatus(PublicKey validator, Status status) {
         if (height.filter(halt -> !status.finalizedHeight().isBefore(halt)).isPresent()

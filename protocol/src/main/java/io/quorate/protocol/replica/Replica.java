@@ -22,13 +22,13 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.SigningJournal;
 import io.quorate.protocol.port.Timer;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Message;
@@ -56,6 +56,9 @@ import java.util.function.Supplier;
  * sent. An exception in a step is fatal: the replica must not be used any more.
  */
 public final class Replica implements Ingress.Knowledge {
+    /** The code with which a replica refuses transactions of clients while it lacks an upgrade. */
+    private static final String UPGRADE_REQUIRED = "UPGRADE_REQUIRED";
+
     private static final Duration TICK = Duration.ofMillis(250);
     private static final int TICKS_PER_SECOND = 4;
     private static final int STANDSTILL_TICKS = 10 * TICKS_PER_SECOND;
@@ -99,15 +102,6 @@ public final class Replica implements Ingress.Knowledge {
         this.replicaPorts = replicaPorts;
         this.verifier = verifier;
         this.outbox = new Outbox(replicaPorts.network());
-        ConsensusConfig consensusConfig = ConsensusConfig.of(config.genesis()).haltingAt(config.haltHeight());
-        this.halt = new Halt(config.haltHeight());
-        Duration delta = consensusConfig.delta();
-        this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta.dividedBy(4));
-        this.fetcher = new Fetcher(
-                peers, new IsValidator(this), outbox, replicaPorts.timers(), delta.dividedBy(8), delta.dividedBy(2));
-        this.statusGossip = new StatusGossip(peers);
-        this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
-        this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         if (replicaPorts.store().head().isEmpty()) {
             if (config.genesis().restart().isPresent()) {
                 throw new IllegalStateException("the store lacks the state that the restarted chain begins with");
@@ -115,8 +109,17 @@ public final class Replica implements Ingress.Knowledge {
             replicaPorts.store().commit(GenesisBlock.of(config.genesis(), replicaPorts.application()));
             replicaPorts.store().sync();
         }
+        EpochRules rules = EpochRules.after(replicaPorts.store().state(), replicaPorts.application(), config.genesis());
+
+        this.halt = new Halt(config.haltHeight());
+        Duration delta = rules.parameters().delta();
+        this.relay = new Relay(peers, outbox, replicaPorts.timers(), delta);
+        this.fetcher = new Fetcher(peers, new IsValidator(this), outbox, replicaPorts.timers(), delta);
+        this.statusGossip = new StatusGossip(peers);
+        this.standstill = new Standstill(outbox, STANDSTILL_TICKS, TICKS_PER_SECOND);
+        this.catchUp = new CatchUp(peers, outbox, replicaPorts.store(), config.haltHeight());
         BlockStore.Head head = replicaPorts.store().head().orElseThrow();
-        EpochSets sets = sets(replicaPorts.store(), head);
+        EpochSets sets = StoredEpochs.read(replicaPorts.store(), replicaPorts.application(), config.genesis());
         Optional<Certificate> finalization = finalization(replicaPorts.store(), head);
         EpochSigner signer = new EpochSigner(replicaPorts.keys());
         this.pool = new TransactionPool(config.mempool(), replicaPorts, signer, outbox, peers);
@@ -124,7 +127,8 @@ public final class Replica implements Ingress.Knowledge {
         this.effects = new ConsensusEffects(
                 replicaPorts,
                 signer,
-                config.genesis().chain(),
+                config.genesis(),
+                rules,
                 outbox,
                 peers,
                 relay,
@@ -135,7 +139,7 @@ public final class Replica implements Ingress.Knowledge {
                 finalization,
                 new CurrentState(this));
         this.consensus = new Consensus(
-                consensusConfig,
+                new ConsensusConfig(config.genesis().chain(), config.haltHeight()),
                 effects,
                 replicaPorts.application(),
                 replicaPorts.store().state(),
@@ -161,29 +165,6 @@ public final class Replica implements Ingress.Knowledge {
             }
         }
         return Optional.empty();
-    }
-
-    /** The validator sets of the current epoch and of the evidence window, to verify evidence. */
-    private static EpochSets sets(BlockStore store, BlockStore.Head head) {
-        BlockStore.EpochStart later = head.epoch();
-        long current = later.epoch().number();
-        EpochSets sets = EpochSets.of(later.epoch(), later.set());
-        for (long number = current - 1; number >= 0; number--) {
-            Epoch epoch = new Epoch(number);
-            Optional<BlockStore.EpochStart> start = BlockStore.ifReadable(() -> store.epoch(epoch));
-            // An epoch ends with the block that the next one begins with.
-            boolean passed = head.block().header().time().isAfter(later.time().plus(Evidence.WINDOW))
-                    && current - number > Evidence.WINDOW_EPOCHS;
-            if (start.isEmpty() || passed) {
-                return sets;
-            }
-            later = start.get();
-            sets = sets.with(epoch, later.set());
-            if (!sets.earliest().equals(epoch)) {
-                return sets;
-            }
-        }
-        return sets;
     }
 
     // ---- steps
@@ -258,6 +239,9 @@ public final class Replica implements Ingress.Knowledge {
     }
 
     private void handle(Input input) {
+        if (!effects.rules().isSupported() && !isServed(input)) {
+            return;
+        }
         if (input instanceof Input.Received received) {
             onMessage(received.from(), received);
         } else if (input instanceof Input.Fired fired) {
@@ -271,6 +255,23 @@ public final class Replica implements Ingress.Knowledge {
         } else if (input instanceof Input.Disconnected disconnected) {
             onDisconnected(disconnected.peer());
         }
+    }
+
+    /**
+     * Whether an input is handled in an epoch whose rules this node lacks. It cannot tell what is valid there, so it
+     * neither uses such messages nor blames anybody for them. See consensus.md, Parameters and upgrades.
+     */
+    private static boolean isServed(Input input) {
+        if (input instanceof Input.Received received) {
+            Message message = received.message();
+            return message instanceof Message.StatusMessage
+                    || message instanceof Message.VoteRequest
+                    || message instanceof Message.BlockRequest
+                    || message instanceof Message.RangeRequest
+                    || message instanceof Message.HistoryRequest
+                    || message instanceof Message.HistoryResponse;
+        }
+        return !(input instanceof Input.Rejected);
     }
 
     private void onMessage(PeerId from, Input.Received received) {
@@ -569,7 +570,10 @@ public final class Replica implements Ingress.Knowledge {
     /** Transactions of clients. All are pooled before any is proposed. The observer is told which were accepted. */
     private void onSubmitted(List<Verified<Transaction>> transactions) {
         for (Verified<Transaction> transaction : transactions) {
-            Optional<Application.Refusal> refusal = pool.add(transaction, Optional.empty(), consensus.state(), now);
+            Optional<Application.Refusal> refusal = effects.rules()
+                    .unsupported()
+                    .map(reason -> new Application.Refusal(UPGRADE_REQUIRED, reason))
+                    .or(() -> pool.add(transaction, Optional.empty(), consensus.state(), now));
             outbox.afterSync(
                     () -> replicaPorts.observer().submitted(transaction.value().id(), refusal));
         }
@@ -652,14 +656,16 @@ public final class Replica implements Ingress.Knowledge {
         if (statusSent) {
             outbox.broadcast(new Message.StatusMessage(statusGossip.of(state, consensus.dissent())));
         }
-        standstill.onTick(state, effects.newest());
-        catchUp.onTick(head().height(), set());
+        if (effects.rules().isSupported()) {
+            standstill.onTick(state, effects.newest());
+            catchUp.onTick(head().height(), set());
+        }
         pool.expire(time());
         pool.dropRevoked();
-        if (evidenceGossip.onTick(state, now)) {
+        if (effects.rules().isSupported() && evidenceGossip.onTick(state, now)) {
             notifyPending();
         }
-        keyGuard.onTick(now, catchUp.target(head().height(), set()).isPresent());
+        keyGuard.onTick(now, syncTarget().isPresent());
         if (halt.onTick(state)) {
             Height height = head().height();
             outbox.afterSync(() -> replicaPorts.observer().halted(height));
@@ -691,6 +697,11 @@ public final class Replica implements Ingress.Knowledge {
 
     private ValidatorSet set() {
         return consensus.state().epoch().set();
+    }
+
+    /** The height that this replica is catching up to. One that lacks an upgrade does not catch up. */
+    private Optional<Height> syncTarget() {
+        return effects.rules().isSupported() ? catchUp.target(head().height(), set()) : Optional.empty();
     }
 
     private Block head() {
@@ -775,7 +786,11 @@ public final class Replica implements Ingress.Knowledge {
                 state.waitingFor(),
                 keyGuard.state(),
                 consensus.viewTimer(),
-                catchUp.target(state.head().height(), set()).map(Height::number),
-                catchUp.credibleTarget(state.head().height(), set()).map(Height::number));
+                syncTarget().map(Height::number),
+                syncTarget()
+                        .flatMap(any -> catchUp.credibleTarget(state.head().height(), set()))
+                        .map(Height::number),
+                effects.rules(),
+                halt.height());
     }
 }

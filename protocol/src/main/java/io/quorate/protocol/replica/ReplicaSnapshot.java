@@ -2,9 +2,11 @@ package io.quorate.protocol.replica;
 
 import io.quorate.protocol.mempool.Backlog;
 import io.quorate.protocol.port.BlockStore.EpochStart;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.Evidence;
+import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.Phase;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.SigningState;
@@ -36,6 +38,8 @@ import java.util.Optional;
  * @param viewTimer the timeout of the current view
  * @param syncTarget the height that it is catching up to, if it is behind
  * @param credibleTarget that height, if so many validators report it that one of them is honest
+ * @param rules the parameters of the current epoch, and the upgrade that this node lacks for it
+ * @param haltHeight the height at which the operator lets the replica halt
  */
 public record ReplicaSnapshot(
         Optional<ValidatorIndex> self,
@@ -55,7 +59,9 @@ public record ReplicaSnapshot(
         SigningState signing,
         Duration viewTimer,
         Optional<Long> syncTarget,
-        Optional<Long> credibleTarget) {
+        Optional<Long> credibleTarget,
+        EpochRules rules,
+        Optional<Height> haltHeight) {
     public ReplicaSnapshot {
         views = List.copyOf(views);
         evidence = List.copyOf(evidence);

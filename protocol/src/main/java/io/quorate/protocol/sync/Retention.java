@@ -2,17 +2,17 @@ package io.quorate.protocol.sync;
 
 import io.quorate.protocol.port.BlockStore;
 import io.quorate.protocol.types.BlockTime;
-import io.quorate.protocol.types.Genesis;
 import io.quorate.protocol.types.Height;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Decides which blocks a pruning node removes, in batches. See network.md, Retention. Not thread-safe. */
 public final class Retention {
     private final BlockStore store;
     private final int kept;
     private final int minSurplus;
-    private final Duration keptWhenIdle;
+    private final Supplier<Duration> blockInterval;
     private boolean pruning;
 
     /**
@@ -28,15 +28,16 @@ public final class Retention {
     /**
      * Creates the policy of one node.
      *
+     * @param blockInterval that of the current epoch
      * @param kept the number of newest blocks that always stay
      * @param minSurplus pruning begins with this many removable blocks, or a quarter of {@code kept} if that is more,
      *     since freeing their space is expensive. A batch has at most twice as many
      */
-    public Retention(BlockStore store, Genesis genesis, int kept, int minSurplus) {
+    public Retention(BlockStore store, Supplier<Duration> blockInterval, int kept, int minSurplus) {
         this.store = store;
         this.kept = kept;
         this.minSurplus = minSurplus;
-        this.keptWhenIdle = genesis.blockInterval().multipliedBy(kept);
+        this.blockInterval = blockInterval;
     }
 
     /** The height below which blocks are to be removed now, if any. Call again when that is done. */
@@ -66,6 +67,7 @@ public final class Retention {
     }
 
     private boolean isRecent(Height height) {
+        Duration keptWhenIdle = blockInterval.get().multipliedBy(kept);
         BlockTime newest = store.head().orElseThrow().block().header().time();
         return BlockStore.ifReadable(() -> store.header(height))
                 .filter(header -> header.time().plus(keptWhenIdle).isAfter(newest))

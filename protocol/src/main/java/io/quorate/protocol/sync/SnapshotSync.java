@@ -5,6 +5,7 @@ import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.protocol.codec.SnapshotContent.Reply;
 import io.quorate.protocol.ingress.Input;
 import io.quorate.protocol.port.BlockStore;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.receipt.Pin;
 import io.quorate.protocol.receipt.ReceiptVerifier;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Fetches a snapshot into a staging store: at once for a node whose store is empty, and for a running node when it is left
@@ -38,6 +40,7 @@ public final class SnapshotSync implements AutoCloseable {
     private static final long DOWNLOAD_TIMEOUT_TICKS = 240;
 
     private final SyncConfig config;
+    private final Supplier<EpochRules> rules;
     private final BlockStore store;
     private final Restoration restoration;
     private final ReceiptVerifier verifier;
@@ -59,11 +62,13 @@ public final class SnapshotSync implements AutoCloseable {
     /**
      * Creates the machine, which closes {@code restoration} in the end.
      *
+     * @param rules those of the epoch after the store's head; not called while the store is empty
      * @param configured whether the operator named a peer, as a bootnode or reserved node
      * @param own whether a validator key is this node's
      */
     public SnapshotSync(
             SyncConfig config,
+            Supplier<EpochRules> rules,
             SignatureScheme votes,
             BlockStore store,
             Restoration restoration,
@@ -71,6 +76,7 @@ public final class SnapshotSync implements AutoCloseable {
             Predicate<PeerId> configured,
             Predicate<PublicKey> own) {
         this.config = config;
+        this.rules = rules;
         this.store = store;
         this.restoration = restoration;
         this.verifier = new ReceiptVerifier(config.genesis(), votes, (kind, name) -> Optional.empty());
@@ -140,8 +146,9 @@ public final class SnapshotSync implements AutoCloseable {
     private void measureProgress(BlockTime now) {
         TrustAnchor head = anchor();
         Duration period = config.tick().multipliedBy(PROGRESS_TICKS);
+        EpochRules epoch = rules.get();
         boolean current =
-                !now.isAfter(head.time().plus(period).plus(config.genesis().blockInterval()));
+                !now.isAfter(head.time().plus(period).plus(epoch.parameters().blockInterval()));
         boolean gaining = head.time().isAfter(headTimeBefore.plus(period).plus(period.dividedBy(4)));
         headTimeBefore = head.time();
         if (download.isPresent()) {
@@ -151,7 +158,8 @@ public final class SnapshotSync implements AutoCloseable {
             joining &= head.height().equals(store.oldest());
             restoration.discard();
         }
-        if (current || gaining) {
+        // consensus.md, Parameters and upgrades: a later state would need the missing upgrade, too
+        if (current || gaining || !epoch.isSupported()) {
             round = Optional.empty();
             status = new SyncStatus.Following();
         } else if (round.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.quorate.protocol.types;
 
 /**
- * Maximum size of a block, set by genesis.
+ * Maximum size of a block, a parameter of its epoch.
  *
  * @param bytes maximum length of the body
  * @param transactions maximum number of transactions

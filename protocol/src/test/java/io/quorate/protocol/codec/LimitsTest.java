@@ -12,6 +12,8 @@ import io.quorate.crypto.signature.Signature;
 import io.quorate.crypto.signature.SignatureScheme;
 import io.quorate.crypto.signature.Signer;
 import io.quorate.protocol.Samples;
+import io.quorate.protocol.gossip.CatchUp;
+import io.quorate.protocol.ingress.MessageFootprint;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
@@ -26,6 +28,7 @@ import io.quorate.protocol.types.Height;
 import io.quorate.protocol.types.HistoryAnswer;
 import io.quorate.protocol.types.HistoryQuery;
 import io.quorate.protocol.types.Message;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Proposal;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
@@ -39,6 +42,7 @@ import io.quorate.protocol.types.ValidatorSet;
 import io.quorate.protocol.types.View;
 import io.quorate.protocol.types.Vote;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -224,8 +228,7 @@ class LimitsTest {
     void votesAreSmallAndProposalsAreTheLargestMessages() {
         assertThat(Limits.WIDEST.bytes(MessageKind.VOTE)).isLessThan(5_000);
         assertThat(Limits.WIDEST.bytes(MessageKind.STATUS)).isLessThan(32 * 1024);
-        assertThat(Limits.of(genesis(1 << 20, 5_000), scheme(64)).bytes(MessageKind.EVIDENCE))
-                .isLessThan(144 * 1024);
+        assertThat(Limits.of(scheme(64)).bytes(MessageKind.EVIDENCE)).isLessThan(144 * 1024);
         assertThat(Limits.WIDEST.bytes()).isEqualTo(Limits.WIDEST.bytes(MessageKind.PROPOSAL));
         assertThat(Limits.WIDEST.bytes()).isLessThan(16 * 1024 * 1024);
     }
@@ -250,13 +253,13 @@ class LimitsTest {
     }
 
     @Test
-    void limitsFollowTheChainsSignatureSchemeAndBlockSize() {
-        Limits ed25519 = Limits.of(genesis(1 << 20, 5_000), scheme(64));
-        Limits falcon = Limits.of(genesis(4 << 20, 5_000), scheme(1_462));
+    void limitsFollowTheChainsSignatureSchemeAndTheLargestBlockOfAnyEpoch() {
+        Limits ed25519 = Limits.of(scheme(64));
+        Limits falcon = Limits.of(scheme(1_462));
         assertThat(ed25519.bytes(MessageKind.VOTE)).isLessThan(250);
         assertThat(falcon.bytes(MessageKind.VOTE) - ed25519.bytes(MessageKind.VOTE))
                 .isEqualTo(1_462 - 64);
-        assertThat(ed25519.bytes(MessageKind.PROPOSAL)).isBetween(1 << 20, 2 << 20);
+        assertThat(ed25519.bytes(MessageKind.PROPOSAL)).isBetween(8 << 20, 9 << 20);
 
         byte[] longer = WireCodec.encode(new Message.VoteMessage(
                 new Vote(Subject.nullify(Round.of(1, 1)), new ValidatorIndex(1), Signature.of(new byte[65]))));
@@ -267,21 +270,54 @@ class LimitsTest {
     }
 
     @Test
-    void aGenesisWithBlocksTooLargeOrTooSmallIsRefused() {
+    void blocksTooLargeOrTooSmallAreOutOfRange() {
+        int least = Limits.evidenceTransaction(scheme(64));
         for (Genesis genesis : List.of(
                 genesis(0, 1),
-                genesis(Limits.evidenceTransaction(scheme(64)) - 1, 1),
+                genesis(least - 1, 1),
                 genesis(Limits.MAX_BODY_BYTES + 1, 1),
                 genesis(Limits.MAX_BODY_BYTES, 0))) {
-            assertThatThrownBy(() -> Limits.of(genesis, scheme(64))).isInstanceOf(IllegalArgumentException.class);
+            assertThat(genesis.parameters().outOfRange(least)).isPresent();
         }
+        assertThat(genesis(least, 1).parameters().outOfRange(least)).isEmpty();
+    }
+
+    /** A block that a node could not hold would stop the chain, as no validator could vote for it or fetch it. */
+    @Test
+    void theLargestBlockOfAnyEpochIsDecodedAndFitsIntoTheMemoryForDownloads() {
+        BlockLimits most = Parameters.MAX_LIMITS;
+        int operations = most.operations() / most.transactions();
+        Transaction shortest = filled(operations, 0);
+        Transaction transaction = filled(operations, most.bytes() / most.transactions() - shortest.size() - 1);
+
+        Message message = new Message.BlockResponse(
+                Block.of(new Samples(1).block().header(), Collections.nCopies(most.transactions(), transaction)),
+                Optional.empty(),
+                true);
+
+        assertThat((long) transaction.size() * most.transactions())
+                .isBetween(most.bytes() * 99L / 100, (long) most.bytes());
+        assertThat(WireCodec.decode(WireCodec.encode(message), Limits.of(scheme(64))))
+                .isInstanceOf(Message.BlockResponse.class);
+        assertThat(MessageFootprint.of(message)).isLessThan(CatchUp.MAX_WAITING_BYTES);
+    }
+
+    private static Transaction filled(int operations, int moreBytes) {
+        List<byte[]> all = new ArrayList<>(Collections.nCopies(operations - 1, new byte[1]));
+        all.add(new byte[1 + moreBytes]);
+        return new Transaction.Draft(
+                        new ChainId(Hash.ZERO),
+                        PublicKey.of(new byte[32]),
+                        new Transaction.Salt(0, 0),
+                        new BlockTime(0),
+                        all)
+                .signed(Signature.of(new byte[64]));
     }
 
     @Test
     void theLongestTransactionFitsTheSmallestAllowedBlock() {
         int longest = Limits.evidenceTransaction(scheme(64));
-        assertThat(Limits.of(genesis(longest, 1), scheme(64)).bytes(MessageKind.PROPOSAL))
-                .isGreaterThan(longest);
+        assertThat(Limits.of(scheme(64)).bytes(MessageKind.PROPOSAL)).isGreaterThan(longest);
         assertThat(Limits.evidenceTransaction(scheme(Signature.MAX_BYTES)))
                 .as("some valid genesis has room for evidence with the longest signatures")
                 .isLessThanOrEqualTo(Limits.MAX_BODY_BYTES);

@@ -2,35 +2,26 @@ package io.quorate.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.crypto.hash.Hash;
 import io.quorate.crypto.hash.Sha256;
 import io.quorate.protocol.types.BlockId;
 import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
-import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Round;
 import io.quorate.protocol.types.Signers;
 import io.quorate.protocol.types.Subject;
 import io.quorate.protocol.types.View;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The block size a leader aims for follows how quickly its earlier blocks were notarized. */
 class BlockBudgetTest {
     private static final int DELTA = 200;
     private static final int MAX_TRANSACTIONS = 4_096;
-    private static final ConsensusConfig CONFIG = new ConsensusConfig(
-            new ChainId(Hash.ZERO),
-            Duration.ofMillis(DELTA),
-            Duration.ofSeconds(1),
-            Duration.ofHours(1),
-            new BlockLimits(1 << 20, MAX_TRANSACTIONS),
-            Optional.empty());
 
-    private final BlockBudget budget = new BlockBudget(CONFIG);
+    private final BlockBudget budget =
+            new BlockBudget(Duration.ofMillis(DELTA), new BlockLimits(1 << 20, MAX_TRANSACTIONS));
     private int view;
 
     private void proposeFull(Outcome outcome, int millis) {

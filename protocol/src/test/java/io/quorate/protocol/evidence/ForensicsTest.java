@@ -17,7 +17,6 @@ import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.types.Block;
 import io.quorate.protocol.types.BlockHeader;
 import io.quorate.protocol.types.BlockId;
-import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.Certificate;
 import io.quorate.protocol.types.ChainId;
@@ -52,8 +51,7 @@ class ForensicsTest {
     private static final ValidatorSet SET = ValidatorSet.of(SIGNERS.stream()
             .map(signer -> new Validator(signer.publicKey(), new VotingPower(1)))
             .toList());
-    private static final Verifier VERIFIER =
-            new Verifier(CHAIN, new BlockLimits(100_000, 3), ED25519, ED25519, VerifiedTransactions.NONE);
+    private static final Verifier VERIFIER = new Verifier(CHAIN, ED25519, ED25519, VerifiedTransactions.NONE);
 
     private static BlockId id(int block) {
         return new BlockId(Sha256.hash(new byte[] {(byte) block}));

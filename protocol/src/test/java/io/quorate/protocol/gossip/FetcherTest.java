@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Requests go to one peer after another until one of them answers: consensus.md, Fetch. */
 class FetcherTest {
     private static final Duration GRACE = Duration.ofMillis(30);
-    private static final Duration INTERVAL = Duration.ofMillis(125);
+    private static final Duration INTERVAL = Duration.ofMillis(120);
     private static final PeerId A = new PeerId("a");
     private static final PeerId B = new PeerId("b");
     private static final PeerId VALIDATOR = new PeerId("z");
@@ -27,7 +27,7 @@ class FetcherTest {
     private final RecordingNetwork network = new RecordingNetwork();
     private final List<Duration> armed = new ArrayList<>();
     private final Fetcher fetcher =
-            new Fetcher(peers, VALIDATOR::equals, network, (timer, delay) -> armed.add(delay), GRACE, INTERVAL);
+            new Fetcher(peers, VALIDATOR::equals, network, (timer, delay) -> armed.add(delay), Duration.ofMillis(240));
 
     @BeforeEach
     void twoPeersAreConnected() {

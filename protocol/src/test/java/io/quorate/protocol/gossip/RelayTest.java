@@ -33,7 +33,7 @@ class RelayTest {
     private final Peers peers = new Peers();
     private final RecordingNetwork network = new RecordingNetwork();
     private final List<Duration> armed = new ArrayList<>();
-    private final Relay relay = new Relay(peers, network, (timer, delay) -> armed.add(delay), WAIT);
+    private final Relay relay = new Relay(peers, network, (timer, delay) -> armed.add(delay), WAIT.multipliedBy(4));
 
     @BeforeEach
     void twoPeersAreConnected() {

@@ -49,9 +49,10 @@ class EvidenceVerifierTest {
             ROUND.epoch(),
             ValidatorSet.of(SIGNERS.stream()
                     .map(signer -> new Validator(signer.publicKey(), new VotingPower(1)))
-                    .toList()));
+                    .toList()),
+            LIMITS);
 
-    private final Verifier verifier = new Verifier(CHAIN, LIMITS, ED25519, ED25519, VerifiedTransactions.NONE);
+    private final Verifier verifier = new Verifier(CHAIN, ED25519, ED25519, VerifiedTransactions.NONE);
 
     private static Vote vote(ValidatorIndex validator, Subject subject) {
         return new Vote(subject, validator, SIGNERS.get(validator.number()).sign(SigningBytes.of(CHAIN, subject)));
@@ -190,7 +191,7 @@ class EvidenceVerifierTest {
     }
 
     private CheckedBlock checked(Block block) {
-        return ((Verdict.Accepted<CheckedBlock>) verifier.block(block))
+        return ((Verdict.Accepted<CheckedBlock>) verifier.block(block, SETS))
                 .verified()
                 .value();
     }

@@ -27,8 +27,7 @@ class PeerRateLimiterTest {
     private static final PeerId CHARLIE = new PeerId("12D3charlie");
     private static final Message SMALL = new Message.VoteRequest(Round.of(1, 1));
 
-    private static final Duration DELTA = Duration.ofMillis(250);
-    private static final int REPEAT_BURST = 60 * PeerRateLimiter.duplicatesPerSecond(DELTA);
+    private static final int REPEAT_BURST = 60 * PeerRateLimiter.DUPLICATE_RATE;
 
     private record Charge(PeerId peer, PeerFault peerFault) {}
 
@@ -37,7 +36,7 @@ class PeerRateLimiterTest {
     private long nanos = Long.MAX_VALUE - 1_000;
     private Round finalized = Round.of(1, 1_000);
     private final PeerRateLimiter rateLimiter =
-            new PeerRateLimiter(new Recording(), () -> nanos, DELTA, () -> finalized, false);
+            new PeerRateLimiter(new Recording(), () -> nanos, () -> finalized, false);
 
     private final class Recording implements Network {
         @Override
@@ -136,7 +135,7 @@ class PeerRateLimiterTest {
      */
     @Test
     void lateAnswersToRequestsMadeBeforeARestartAreNotPenalized() {
-        PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, DELTA, () -> finalized, true);
+        PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, () -> finalized, true);
         for (int i = 0; i < PeerRateLimiter.BURST; i++) {
             assertThat(restarted.admit(BOB, block(1))).isFalse();
         }
@@ -158,7 +157,7 @@ class PeerRateLimiterTest {
      */
     @Test
     void aLateAnswerDoesNotUseUpANewRequest() {
-        PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, DELTA, () -> finalized, true);
+        PeerRateLimiter restarted = new PeerRateLimiter(new Recording(), () -> nanos, () -> finalized, true);
         restarted.send(BOB, new Message.BlockRequest(block(1).block().id()));
         assertThat(restarted.admit(BOB, block(1))).isTrue();
         advance(Duration.ofMinutes(1));
@@ -299,12 +298,12 @@ class PeerRateLimiterTest {
         assertThat(charges).isEmpty();
     }
 
-    /** Repeats for an hour as much as the rules Standstill and Repeat send together (consensus.md). */
+    /** Repeats for an hour as much as the rules Standstill and Repeat send together at the smallest Delta (consensus.md). */
     @Test
     void aPartitionedPeerThatRepeatsItsMessagesIsNeverPenalized() {
         for (int second = 0; second < 3_600; second++) {
             assertThat(acceptedVotes(BOB, 82, Round.of(1, 1))).isEqualTo(82);
-            assertThat(acceptedVotes(BOB, 8, Round.of(1, 2))).isEqualTo(8);
+            assertThat(acceptedVotes(BOB, 200, Round.of(1, 2))).isEqualTo(200);
             advance(Duration.ofSeconds(1));
         }
         assertThat(charges).isEmpty();
@@ -316,8 +315,7 @@ class PeerRateLimiterTest {
      */
     @Test
     void aPeerThatReturnsAfterAPartitionIsNotPenalized() {
-        PeerRateLimiter quick =
-                new PeerRateLimiter(new Recording(), () -> nanos, Duration.ofMillis(20), () -> finalized, false);
+        PeerRateLimiter quick = new PeerRateLimiter(new Recording(), () -> nanos, () -> finalized, false);
         for (int i = 0; i < 20 * (82 + 100); i++) {
             assertThat(quick.admit(BOB, vote(Round.of(1, 1), i % 2))).isTrue();
         }

@@ -42,7 +42,9 @@ import io.quorate.protocol.types.VoteKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -62,6 +64,10 @@ final class Solo implements Network {
     final List<Sent> sent = new ArrayList<>();
     final List<Transaction> pooled = new ArrayList<>();
     final List<Timer> armed = new ArrayList<>();
+    /** The delay with which each timer was last armed. */
+    final Map<Timer, Duration> delays = new LinkedHashMap<>();
+
+    final List<Application.Refusal> refusedTransactions = new ArrayList<>();
     final List<PeerFault> faults = new ArrayList<>();
     final List<String> trace = new ArrayList<>();
     /** The validators whose votes arrived after their quorum was complete. */
@@ -113,7 +119,10 @@ final class Solo implements Network {
     Solo start() {
         ReplicaPorts replicaPorts = new ReplicaPorts(
                 this,
-                (timer, delay) -> armed.add(timer),
+                (timer, delay) -> {
+                    armed.add(timer);
+                    delays.put(timer, delay);
+                },
                 store,
                 journal,
                 application,
@@ -411,6 +420,11 @@ final class Solo implements Network {
                                 .distinct()
                                 .collect(Collectors.joining(", "));
                 record("accuse " + accusedValidators + " of " + offence);
+            }
+
+            @Override
+            public void submitted(TransactionId id, Optional<Application.Refusal> refusal) {
+                refusal.ifPresent(refusedTransactions::add);
             }
 
             @Override

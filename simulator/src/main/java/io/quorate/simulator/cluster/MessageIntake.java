@@ -45,12 +45,7 @@ final class MessageIntake {
     }
 
     private PeerRateLimiter newRateLimiter(boolean restarted) {
-        return new PeerRateLimiter(
-                connections,
-                () -> 1_000 * world.queue().now(),
-                world.genesis().delta(),
-                node::finalizedRound,
-                restarted);
+        return new PeerRateLimiter(connections, () -> 1_000 * world.queue().now(), node::finalizedRound, restarted);
     }
 
     /** The node starts. Returns its network, which observes the requests that it sends. */

@@ -3,8 +3,10 @@ package io.quorate.simulator.cluster;
 import io.quorate.protocol.port.Application;
 import io.quorate.protocol.port.ReadableState;
 import io.quorate.protocol.types.BlockTime;
+import io.quorate.protocol.types.Epoch;
 import io.quorate.protocol.types.Evidence;
 import io.quorate.protocol.types.Genesis;
+import io.quorate.protocol.types.Parameters;
 import io.quorate.protocol.types.Transaction;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +74,21 @@ public class SharedGenesis implements Application {
     @Override
     public Share share(ReadableState state, Transaction transaction) {
         return application.share(state, transaction);
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state) {
+        return application.parameters(state);
+    }
+
+    @Override
+    public Optional<Parameters> parameters(ReadableState state, Epoch epoch) {
+        return application.parameters(state, epoch);
+    }
+
+    @Override
+    public Optional<String> unsupported(ReadableState state) {
+        return application.unsupported(state);
     }
 
     @Override

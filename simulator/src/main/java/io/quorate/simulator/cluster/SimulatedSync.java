@@ -7,6 +7,7 @@ import io.quorate.protocol.memory.MemoryStaging;
 import io.quorate.protocol.port.BlockStore.Commit;
 import io.quorate.protocol.port.BlockStore.EpochStart;
 import io.quorate.protocol.port.BlockStore.Head;
+import io.quorate.protocol.port.EpochRules;
 import io.quorate.protocol.port.Network;
 import io.quorate.protocol.port.SnapshotLayout;
 import io.quorate.protocol.port.Timer;
@@ -163,6 +164,7 @@ final class SimulatedSync {
         machines = Optional.of(new Machines(
                 new SnapshotSync(
                         config,
+                        this::rules,
                         world.scheme(),
                         node.history(),
                         restoration,
@@ -171,9 +173,13 @@ final class SimulatedSync {
                         key -> world.keys().validator(key) == node.validator()),
                 new SnapshotServer(config, node.history(), LAYOUT, faultyServer, peer -> true, () -> 0),
                 new SnapshotPolicy(node.history(), world.genesis(), settings.snapshotInterval(), tick),
-                new Retention(node.history(), world.genesis(), settings.kept(), 1)));
+                new Retention(node.history(), () -> rules().parameters().blockInterval(), settings.kept(), 1)));
         takeSnapshot();
         node.after(tickMicros, this::tick);
+    }
+
+    private EpochRules rules() {
+        return EpochRules.after(store.state(), world.application(), world.genesis());
     }
 
     /** Takes a snapshot if one is due. Called after each commit. */

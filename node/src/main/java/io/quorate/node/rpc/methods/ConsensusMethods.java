@@ -110,7 +110,7 @@ final class ConsensusMethods {
         Map<ValidatorIndex, LastVote> votes = node.recent(0).votes();
         return new Validators(
                 snapshot.epoch().epoch(),
-                snapshot.epoch().time().plus(node.genesis().epochDuration()),
+                snapshot.epoch().time().plus(snapshot.rules().parameters().epochDuration()),
                 set.hash(),
                 set.total(),
                 set.total().leastQuorum(),

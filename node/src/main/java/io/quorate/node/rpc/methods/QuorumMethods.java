@@ -138,7 +138,8 @@ final class QuorumMethods {
                         .map(problem -> new DiskProblem(problem.text(), problem.remedy()))
                         .toList(),
                 health.unknownOwner().map(unknown -> new Owner(unknown.member(), unknown.owner())),
-                snapshot.syncTarget());
+                snapshot.syncTarget(),
+                snapshot.haltHeight());
     }
 
     private static List<PeerId> nodesOf(PublicKey validator, List<PeerSummary> peers) {

@@ -13,7 +13,6 @@ import io.quorate.protocol.ingress.Verified;
 import io.quorate.protocol.ingress.VerifiedTransactions;
 import io.quorate.protocol.ingress.Verifier;
 import io.quorate.protocol.port.Application.Refusal;
-import io.quorate.protocol.types.BlockLimits;
 import io.quorate.protocol.types.BlockTime;
 import io.quorate.protocol.types.ChainId;
 import io.quorate.protocol.types.Transaction;
@@ -34,7 +33,6 @@ class TransactionIntakeTest {
 
     private final Verifier verifier = new Verifier(
             CHAIN,
-            new BlockLimits(1 << 20, 5_000),
             SignatureSchemes.ed25519(),
             SignatureSchemes.ed25519(),
             new SeenTransactions(SeenTransactions.CAPACITY));
@@ -110,8 +108,7 @@ class TransactionIntakeTest {
             @Override
             public void add(Transaction transaction) {}
         };
-        Verifier failing = new Verifier(
-                CHAIN, new BlockLimits(1 << 20, 5_000), SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
+        Verifier failing = new Verifier(CHAIN, SignatureSchemes.ed25519(), SignatureSchemes.ed25519(), broken);
         TransactionIntake transactionIntake = new TransactionIntake(
                 failing, inbox, Runnable::run, any -> full, any -> refusal, () -> false, id -> false);
         assertThat(transactionIntake.submit(List.of(transaction())).get(0).join())

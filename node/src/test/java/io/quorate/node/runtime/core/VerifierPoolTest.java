@@ -199,7 +199,7 @@ class VerifierPoolTest {
     @Test
     void theTransactionsOfAMadeUpBlockAreNotCached() {
         SeenTransactions seen = new SeenTransactions(8);
-        Verifier verifier = new Verifier(GENESIS.chain(), GENESIS.limits(), recordingScheme(), recordingScheme(), seen);
+        Verifier verifier = new Verifier(GENESIS.chain(), recordingScheme(), recordingScheme(), seen);
         Transaction transaction = transaction(100);
         BlockHeader header = header(1, transaction.size(), MerkleTree.root(List.of(transaction.bytes())));
 
@@ -427,7 +427,7 @@ class VerifierPoolTest {
         assertThat(verifierPool.held() + verifierPool.dropped()).isEqualTo(100);
         assertThat(verifierPool.held()).as("of 100, each of 2 MiB").isBetween(5, 25);
 
-        sets = sets.with(new Epoch(2), GENESIS.validators());
+        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
         verifierPool.onEpoch();
         assertThat(verifierPool.held()).isZero();
         assertThat(verifiedInline(1)).isZero();
@@ -449,7 +449,7 @@ class VerifierPoolTest {
             verifierPool.receive(BOB, vote(2, view));
         }
         assertThat(verifyingThreads).isEmpty();
-        sets = sets.with(new Epoch(2), GENESIS.validators());
+        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
 
         verifierPool.onEpoch();
 
@@ -464,7 +464,7 @@ class VerifierPoolTest {
         while (verifierPool.held() < 20) {
             Thread.onSpinWait();
         }
-        sets = sets.with(new Epoch(2), GENESIS.validators());
+        sets = sets.with(new Epoch(2), GENESIS.validators(), GENESIS.limits());
 
         verifierPool.onEpoch();
 
